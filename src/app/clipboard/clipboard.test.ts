@@ -101,7 +101,7 @@ describe('formatted text', () => {
     paste(view, { 'text/html': '<b>1</b>', 'text/plain': '1' });
     paste(view, { 'text/html': '<b>2</b>', 'text/plain': '2' });
     await userEvent.keyboard('typed');
-    await becomes('a**1****2**typed z');
+    await becomes('a**12**typed z');
   });
 
   test.each([

@@ -21,6 +21,13 @@ const kindOf = (line: string): Kind =>
 /** How many line breaks part it from words. */
 const gapOf = (kind: Kind): number => (kind === 'words' ? 0 : kind === 'picture' ? 1 : 2);
 
+/** Whether the text would run into its neighbours if it went in as it is. */
+export function hasBlockAtEdge(markdown: string, isAtLineStart: boolean): boolean {
+  const lines = markdown.split('\n');
+  const first = kindOf(lines[0] ?? '');
+  return [first, kindOf(lines.at(-1) ?? '')].includes('table') || (!isAtLineStart && gapOf(first) > 1);
+}
+
 export interface Fitted {
   readonly changes: { readonly from: number; readonly to: number; readonly insert: string };
   /** Where people go on writing. */
@@ -46,7 +53,9 @@ export function fitted(
   const inset = lead + (isItem && first !== 'list' ? ' '.repeat(mark.length) : '');
 
   let before = 0;
-  if (words !== '') before = first === 'list' && isItem ? 1 : gapOf(first);
+  // A task or a heading holds only words.
+  if (words !== '' || (!isBegun && gapOf(first) > 1 && /[[#]/.test(mark)))
+    before = first === 'list' && isItem ? 1 : gapOf(first);
   else if (first === 'table' && line.number > 1 && doc.line(line.number - 1).text.trim() !== '') before = 1;
 
   const rest = doc.sliceString(to, to + 200);

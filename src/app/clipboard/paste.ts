@@ -10,6 +10,7 @@ import { safeHref } from '../../workspace/export/safe-href.ts';
 import { imageIdOf } from '../images/image-shelf.ts';
 import { clipOf, holdsPictures, isFormatted, isOurs, isPictures, type Clip } from './clip.ts';
 import { insertPictures, pictureTaker } from './pictures.ts';
+import { hasBlockAtEdge } from './fitted.ts';
 import { openPlace } from './places.ts';
 import { isInCode } from './surroundings.ts';
 import { words } from './words.ts';
@@ -96,7 +97,11 @@ export const pastes: Extension = EditorView.domEventHandlers({
     if (link(view, clip)) return true;
     if (isOurs(clip)) {
       void bringPictures(view, clip).catch(console.error);
-      return false;
+      // A heading, a list or a table cannot begin in the middle of a line.
+      const { from } = state.selection.main;
+      if (!hasBlockAtEdge(clip.text, from === state.doc.lineAt(from).from)) return false;
+      openPlace(view).fill(cleanText(clip.text));
+      return true;
     }
     const isMore = isFormatted(clip) || (clip.html === '' && isCells(clip.text));
     if (!isMore && !holdsPictures(clip.text)) return false;

@@ -117,9 +117,17 @@ function emptyLine(forward: boolean, isSelecting: boolean): Command {
   };
 }
 
+/** CodeMirror's command for a line below deletes the selected lines if the first of them is empty. */
+const collapse: Command = view => {
+  const { to, empty } = view.state.selection.main;
+  if (!empty) view.dispatch({ selection: { anchor: to } });
+  return false;
+};
+
 const keys = keymap.of([
   ...taskKeys,
   ...linkKeys,
+  { key: 'Mod-Enter', run: collapse },
   { key: 'Enter', run: enter },
   // A page has no code indentation to carry over to the next line.
   { key: 'Enter', run: insertNewline },

@@ -83,9 +83,9 @@ export function completeEdit(
   const roles: Roles = readRoles(before);
   for (const unit of tentative ? slice(before, tentative.from, tentative.to) : []) {
     const role = roles.get(unit);
-    const ended =
-      role?.type === 'close' ? [...role.span.open, ...role.units] : role?.type === 'rule' ? role.units : [];
-    for (const one of ended) roles.delete(one);
+    if (role && role.type !== 'open')
+      for (const one of [...(spanOf(role)?.open ?? []), ...role.units.slice(role.units.indexOf(unit))])
+        roles.delete(one);
   }
 
   const parts: Unit[][] = [];

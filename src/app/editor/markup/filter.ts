@@ -11,6 +11,7 @@ import {
 import { EditorView } from '@codemirror/view';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
 import { completeEdit, extentOf, isVerbatim, regionAround, type Completion } from './complete-edit.ts';
+import { fenceOf, isRule, prefixOf } from './layout.ts';
 import { readRoles } from './read.ts';
 import { restoreMarkup } from './restore.ts';
 import { textOf, unitsOf } from './roles.ts';
@@ -60,10 +61,13 @@ function completeTyping(transaction: Transaction, from: number, to: number): Tra
   if (transaction.isUserEvent('input.type.compose') && startState.selection.main.empty)
     return [{ effects: setTyping.of(typed), sequential: true }];
   // Backticks are meant to turn markup into text.
-  if (text.trim() === '`') return [];
+  const line = startState.doc.lineAt(from);
+  const isInWords =
+    from >= line.from + prefixOf(line.text).length && !isRule(line.text) && !fenceOf(line.text);
+  if (text.trim() === '`' && isInWords && startState.selection.main.empty) return [];
 
   const escapes = ChangeSet.of(
-    escapesFor(newDoc, typed, startState.doc.lineAt(from).text).map(at => ({ from: at, insert: '\\' })),
+    escapesFor(newDoc, typed, line.text).map(at => ({ from: at, insert: '\\' })),
     newDoc.length,
   );
   const stretch = { from: escapes.mapPos(typed.from, -1), to: escapes.mapPos(to, -1) };
@@ -72,11 +76,20 @@ function completeTyping(transaction: Transaction, from: number, to: number): Tra
   const completion = completeEdit(startState, changes.compose(escapes), {
     origin: 'typed',
     tentative:
-      known && /^[*_~-]+$/.test(startState.sliceDoc(known.from, known.to).trimStart()) ? known : undefined,
+      known && /^[*_~#+-]+$/.test(startState.sliceDoc(known.from, known.to).trimStart()) ? known : undefined,
     restyled: Object.keys(styles).length > 0 || changes.empty ? [{ ...stretch, styles }] : [],
   });
   const specs = [{ changes: escapes, sequential: true }, specOf(completion, newSelection.map(escapes))];
-  const undecided = /(?:[*_~-]+| +)$/.exec(newDoc.sliceString(typed.from, to))?.[0];
+  // A cell's field types the space again that has gone into its padding.
+  const padding = completion.changes.mapPos(stretch.to, 1);
+  if (
+    known &&
+    text.startsWith(' ') &&
+    transaction.isUserEvent('input.type.cell') &&
+    newDoc.sliceString(to, to + 3) === '  |'
+  )
+    specs.push({ changes: { from: padding, to: padding + 1 }, sequential: true });
+  const undecided = /(?:[*_~#+-]+| +)$/.exec(newDoc.sliceString(typed.from, to))?.[0];
   if (undecided === undefined) return specs;
   const caret = completion.mapCaret(stretch.to);
   // A space cannot be the last character in a pair. It goes behind, and the next letter takes it back in.

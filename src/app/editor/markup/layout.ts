@@ -66,9 +66,9 @@ export function layoutOf(all: readonly Unit[]): Line[] {
     isInTable = text.includes('|') && (isInTable || isDelimiterRow(texts[n + 1] ?? ''));
     const type = isInTable || isRow(text) ? 'row' : 'text';
     const continues = wasInParagraph && type === 'text' && !isEmpty && marker === '' && quoteDepth <= depth;
-    // Only an item with words and the number 1 can begin a numbered list directly below a paragraph.
+    // Only the number 1 can begin a numbered list directly below a paragraph.
     const number = parseInt(marker, 10);
-    const isWeak = !Number.isNaN(number) && (number !== 1 || isEmpty);
+    const isWeak = !Number.isNaN(number) && number !== 1;
     let obstacle: Line['obstacle'];
     if (marker !== '' && indent >= column + 4) obstacle = 'indentation';
     else if (isWeak && wasInParagraph && quoteDepth === depth && indent >= column) obstacle = 'paragraph';

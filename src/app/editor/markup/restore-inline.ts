@@ -26,7 +26,7 @@ function isSound(passage: readonly Unit[], roles: Roles, styles: StyleMap): bool
   const { spans, roles: read } = readInline(passage);
   const found: StyleMap = new Map();
   for (const { kind, words, close } of spans) {
-    const isDoubled = [words[0], words.at(-1)].every(unit => spanOf(read.get(unit))?.kind === kind);
+    const isDoubled = [words[0], words.at(-1)].some(unit => spanOf(read.get(unit))?.kind === kind);
     if (isDoubled) return false;
     const mark = textOf(close);
     for (const unit of words) found.set(unit, { ...found.get(unit), [kind]: mark });

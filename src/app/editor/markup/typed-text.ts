@@ -18,11 +18,13 @@ function literalStars({ text, from: start }: Line, { from, to }: Stretch): numbe
     if (unspaced.test(text.slice(index - 1, index + length + 1)) || endsVerbatim(text.slice(0, index)))
       return [];
     const units = unitsOf(text);
-    // `**bold**s` is a shortcut. So is a closing star that no typed letter follows.
-    const mayClose = length > 1 || start + index + length === to;
-    return mayClose && readInline(units).roles.get(units[index])?.type === 'close'
-      ? []
-      : Array.from({ length }, (_, n) => start + index + n);
+    const { roles } = readInline(units);
+    // Until a letter is typed behind them, they may be about to close a shortcut. `**bold**s` is one too.
+    const mayClose =
+      start + index + length === to
+        ? /(?<!\\)\*/.test(text.slice(0, index))
+        : length > 1 && roles.get(units[index])?.type === 'close';
+    return mayClose ? [] : Array.from({ length }, (_, n) => start + index + n);
   });
 }
 

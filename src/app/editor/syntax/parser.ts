@@ -38,10 +38,11 @@ const bounded: MarkdownConfig = {
       },
     },
     // In CommonMark a `-` below a line makes that line a heading. People who type one begin a list,
-    // and the line above would be large until their next letter.
+    // and the line above would be large until their next letter. An empty `1. ` begins a list too.
     {
       name: 'EmptyItem',
-      endLeaf: (_context, { next, text, pos }) => next === 45 && text.slice(pos).trimEnd() === '-',
+      endLeaf: (_context, { next, text, pos }) =>
+        (next === 45 || next === 49) && /^(?:-|1[.)] )\s*$/.test(text.slice(pos)),
     },
     { name: 'TooLong', endLeaf: (_context, _line, leaf) => leaf.content.length > leafUnitsMax },
   ],

@@ -196,13 +196,22 @@ export function weavesOf(
     .flatMap(region => [...region.edits])
     .reduce((least, { order }) => Math.min(least, order), Infinity);
   const since = rounds.find(round => round.some(({ order }) => order === first))?.[0]?.order ?? first;
-  const bare = regions.map(region => charsIn(text, whole, region));
+  let bare = regions.map(region => charsIn(text, whole, region));
+  let all = woven(bare, history(), log);
+  // A deleted fence had its partner anywhere on the page.
+  if (
+    whole.length <= weaveUnitsMax &&
+    /```|~~~/.test(textOf(all.weaves.flat().filter(({ isShown }) => !isShown)))
+  ) {
+    bare = [charsIn(text, whole, { from: 0, to: whole.length })];
+    all = woven(bare, history(), log);
+  }
   const recent = woven(
     bare,
     edits.filter(({ order }) => order >= since),
     log,
   );
-  const all = woven(bare, history(), log);
+
   if (!recent.isComplete || !all.isComplete) return undefined;
   return all.weaves.flatMap((chars, at) => {
     const weave = { chars: chars.filter(char => char.text !== ''), recent: recent.weaves[at] ?? [] };

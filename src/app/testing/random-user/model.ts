@@ -14,6 +14,8 @@ export interface Intent {
   readonly deletes?: string;
   /** Text that it writes once more, as a paste or a pick does. */
   readonly copies?: string;
+  /** Signs that the person has made text knowingly. */
+  readonly signs?: string;
   /** Undo or redo. */
   readonly reverts?: boolean;
 }
@@ -81,8 +83,8 @@ export class Model {
   readonly #written: { readonly letters: readonly string[]; readonly look: Look }[] = [];
   /** Neighbours in a word that nobody has split. */
   #neighbours: Pair[] = [];
-  /** Letters with which someone began an empty line. */
-  readonly #lineStarts: string[] = [];
+  /** Letters with which someone began an empty line, and what they saw. */
+  readonly #lineStarts = new Map<string, Look>();
   /** Letters on or beside lines that someone has joined. */
   readonly #joined = new Set<string>();
   /** The first letters of tasks that someone has ticked, and of lines whose start was edited otherwise. */
@@ -90,6 +92,7 @@ export class Model {
   readonly #restyled = new Set<string>();
   /** All that was copied. In code its Markdown shows as it is. */
   #copied = '';
+  #signs = '';
 
   constructor(start: Look) {
     this.#wrote(-1, lettersIn(start.source), start);
@@ -112,6 +115,7 @@ export class Model {
   }
 
   acted(device: number, intent: Intent, before: Look, after: Look): void {
+    this.#signs += intent.signs ?? '';
     this.#followLetters(device, intent, before, after);
     this.#followPhrases(intent, before, after);
     this.#followLines(intent, before, after);
@@ -186,7 +190,8 @@ export class Model {
       for (const letter of lettersIn(before.source + after.source)) this.#joined.add(letter);
     const [first] = lettersIn(writes);
     const line = was[countIn(before.source.slice(0, before.from), '\n')] ?? '';
-    if (first && before.from === before.to && /^(?:- (?:\[ \] )?)?$/.test(line)) this.#lineStarts.push(first);
+    if (first && before.from === before.to && /^(?:- (?:\[ \] )?)?$/.test(line))
+      this.#lineStarts.set(first, after);
     for (const [letter] of [...was, ...is].map(lettersIn)) {
       if (letter === undefined) continue;
       const oldLead = leadOf(before, letter);
@@ -284,7 +289,8 @@ export class Model {
       let rest = hasConflicts ? text.replace(/\(?deleted\)?|\//g, '') : text;
       for (const phrase of this.#phrases) rest = rest.replaceAll(phrase.text, '');
       // "Keep both" writes a slash between the versions.
-      const granted = edited + (isCode ? this.#copied : '') + (this.#copied.includes(' / ') ? '/' : '');
+      const granted =
+        edited + this.#signs + (isCode ? this.#copied : '') + (this.#copied.includes(' / ') ? '/' : '');
       if (rest.match(/[!-/:-~]/g)?.some(sign => !granted.includes(sign))) this.faults.push(`syntax: ${text}`);
     }
   }
@@ -330,7 +336,9 @@ export class Model {
         this.faults.push(`split: ${pair.join('')}`);
     for (const { text, isTicked } of lines) {
       const letters = lettersIn(text).filter(letter => this.#isOriginal(letter) && !this.#joined.has(letter));
-      if (new Set(letters.filter(letter => this.#lineStarts.includes(letter))).size > 1)
+      const isUnaware = (a: string, b: string): boolean =>
+        this.#lineStarts.get(a)?.source.includes(b) === false;
+      if (letters.some(a => letters.some(b => isUnaware(a, b) && isUnaware(b, a))))
         this.faults.push(`one line: ${text}`);
       if (!isTicked && letters.some(letter => this.#ticked.has(letter) && !this.#restyled.has(letter)))
         this.faults.push(`tick: ${text} has lost it`);

@@ -1,6 +1,7 @@
 /** One person at one device: turns a step's numbers into keys and clicks, and tells the model what each is meant to do. */
 import { assertNever } from '../../../base/assert.ts';
 import type { Control, Device, Look } from './driver.ts';
+import { htmlOfExport } from './exported.ts';
 import type { Letters } from './letters.ts';
 import { isRow, type Intent, type Model } from './model.ts';
 import type { Action, Story } from './story.ts';
@@ -41,6 +42,14 @@ function caretPlaces(source: string): number[][] {
     ]);
 }
 
+/** Whoever copies a merged line in the moment before its repair copies the signs that it shows. */
+function signsShown({ source }: Look, copied: string): string {
+  const shown = htmlOfExport(source)
+    .replace(/<[^>]*>/g, '')
+    .replaceAll('&gt;', '>');
+  return copied.replace(/[^]/g, sign => (shown.includes(sign) ? sign : ''));
+}
+
 /** A key that is not named here may replace the selection, and delete nothing else. */
 function intentOfKey(key: string, look: Look): Intent {
   const { source, from, to, cell } = look;
@@ -52,7 +61,8 @@ function intentOfKey(key: string, look: Look): Intent {
     const neighbour = key.endsWith('Up')
       ? source.slice(0, from).split('\n').at(-2)
       : source.slice(to).split('\n')[1];
-    return { copies: `${lines}\n${neighbour ?? ''}` };
+    const copies = `${lines}\n${neighbour ?? ''}`;
+    return { copies, signs: signsShown(look, copies) };
   }
   if (from < to || !/Backspace|Delete/.test(key)) return { deletes: selected(look) };
   if (key.includes('Mod-')) return { deletes: lines };
@@ -77,6 +87,7 @@ export class Person {
   readonly #stage: Stage;
   #look: Look;
   #clipboard = '';
+  #copiedSigns = '';
   #isOnline = true;
 
   constructor(number: number, device: Device, stage: Stage, look: Look) {
@@ -198,15 +209,27 @@ export class Person {
     if (isInSource(this.#look)) return;
     const text = this.#stage.letters.fill(pattern);
     const writes = isMarkdown ? text.replace(/[!-~]/g, '') : text;
-    await this.#do(`types "${text}"`, { writes, deletes: selected(this.#look) }, () =>
-      this.#device.type(text),
-    );
+    const deletes = selected(this.#look);
+    // After Bold or Italic, the start of a line is styled text and no shortcut.
+    const intent = (after: Look): Intent => ({
+      writes,
+      deletes,
+      signs: lineShortcuts.includes(pattern) && /^[*_]/.test(lineBefore(after)) ? text : '',
+    });
+    await this.#do(`types "${text}"`, intent, () => this.#device.type(text));
   }
 
   /** Markdown is typed where it has a meaning: outside code and other marks. */
   #typeShortcut(which: number): Promise<void> {
     const look = this.#look;
-    if (isInCode(look) || /[*_~`]/.test(lineBefore(look) + selected(look))) return this.#type('xx');
+    // An opening delimiter that would pair with a later one stays as it is typed.
+    const [rest = ''] = look.source.slice(look.to).split('\n\n', 1);
+    if (
+      /^[*_~]|[^\s*_~][*_~]+[^\s*_~]|[*_~]{3}|`/.test(rest) ||
+      isInCode(look) ||
+      /[*_~`]/.test(lineBefore(look) + selected(look))
+    )
+      return this.#type('xx');
     const isEmpty = lineBefore(look) + selected(look) + lineAfter(look) === '';
     return this.#type(pick(isEmpty ? lineShortcuts : inlineShortcuts, which), true);
   }
@@ -235,6 +258,7 @@ export class Person {
     const look = this.#look;
     const taken = selected(look) || `${lineBefore(look)}${lineAfter(look)}\n`;
     return this.#do(isCut ? 'cuts' : 'copies', { deletes: isCut ? taken : '' }, async () => {
+      this.#copiedSigns = signsShown(look, taken);
       this.#clipboard = await this.#device.copy(isCut);
     });
   }
@@ -253,7 +277,11 @@ export class Person {
       .map((line, n) => look.tables[table]?.[row + n]?.slice(column, column + line.split('\t').length));
     await this.#do(
       `pastes ${JSON.stringify(text)}`,
-      { deletes: selected(look) + covered.join(''), [isOwn ? 'copies' : 'writes']: text },
+      {
+        deletes: selected(look) + covered.join(''),
+        signs: isOwn ? this.#copiedSigns : '',
+        [isOwn ? 'copies' : 'writes']: text,
+      },
       () => this.#device.paste(isOwn ? undefined : text),
     );
   }

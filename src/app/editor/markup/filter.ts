@@ -89,15 +89,15 @@ function completeTyping(transaction: Transaction, from: number, to: number): Tra
     newDoc.sliceString(to, to + 3) === '  |'
   )
     specs.push({ changes: { from: padding, to: padding + 1 }, sequential: true });
-  const undecided = /(?:[*_~#+-]+| +)$/.exec(newDoc.sliceString(typed.from, to))?.[0];
+  const undecided = /(?:[*_~#+-]+|[ .,:;!?("']+)$/.exec(newDoc.sliceString(typed.from, to))?.[0];
   if (undecided === undefined) return specs;
   const caret = completion.mapCaret(stretch.to);
-  // A space cannot be the last character in a pair. It goes behind, and the next letter takes it back in.
+  // A space cannot end a pair, nor can punctuation before a word. It goes behind, and the next letter takes it back in.
   const pushedOut = completion.changes.empty ? {} : emphasisAt(startState, from);
   const next = {
     from: caret - undecided.length,
     to: caret,
-    styles: undecided.endsWith(' ') ? { ...pushedOut, ...styles } : {},
+    styles: !/[*_~]/.test(undecided) ? { ...pushedOut, ...styles } : {},
   };
   return [...specs, { effects: setTyping.of(next), sequential: true }];
 }

@@ -17,6 +17,9 @@ export const isRow = (line: string): boolean => /^\s*\||(?<!\\)\|\s*$/.test(line
 /** `[label]:`, but not a footnote. */
 export const definitionPattern = /^ {0,3}(\[[^[\]^][^[\]]*\]):/;
 
+/** Where the words of an outermost bullet begin. */
+const bulletColumn = 2;
+
 export interface Line {
   readonly units: readonly Unit[];
   readonly type: 'text' | 'row' | 'rule' | 'opening-fence' | 'code' | 'closing-fence';
@@ -71,7 +74,12 @@ export function layoutOf(all: readonly Unit[]): Line[] {
     const isWeak = !Number.isNaN(number) && number !== 1;
     let obstacle: Line['obstacle'];
     if (marker !== '' && indent >= column + 4) obstacle = 'indentation';
-    else if (isWeak && wasInParagraph && quoteDepth === depth && indent >= column) obstacle = 'paragraph';
+    else if (
+      isWeak &&
+      wasInParagraph &&
+      (quoteDepth === depth ? indent >= column || column === bulletColumn : quoteDepth < depth)
+    )
+      obstacle = 'paragraph';
     isInParagraph = type === 'text' && !marker.includes('#') && (!isEmpty || marker.includes('['));
     if (!continues && text.trim() !== '') {
       column = marker.replace(/(?:\[.\]|#+)\s$/, '').length || (indent > 1 ? indent : 0);

@@ -226,7 +226,9 @@ function indentFrom(state: EditorState, at: number): number {
   return text.slice(0, at - from).trim() === '' ? from : at;
 }
 
-function listMark(node: SyntaxNode, { state, hide, count }: Context): void {
+function listMark(node: SyntaxNode, { state, hide, count, isTouched }: Context): void {
+  // A star that has just been typed before a space may yet begin a word.
+  if (isTouched(node.to, node.to)) return;
   const blanks = blanksBefore(state.sliceDoc(node.to, node.to + 6));
   if (blanks > 0) hide(indentFrom(state, node.from), node.to + blanks, bulletOf(node, state, count));
 }

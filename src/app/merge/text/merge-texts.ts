@@ -42,19 +42,26 @@ function partsOf(chars: readonly Char[], starts: ReadonlySet<number>): { chars: 
 
 function examine({ chars, recent }: Weave, repair: Repair): Replacement[] {
   const roles = authoredRoles(chars);
-  const starts = new Set([...lineStartsIn(chars, roles)].map(({ at }) => at));
-  for (const at of starts) repair.insert(at, '\n');
+  const starts = lineStartsIn(chars, roles);
   const typeOf = new Map(chars.map(char => [char.id, roles.get(char)?.type]));
   // A version has its escapes and pairs, but nothing that begins a block.
   const inline = recent.filter(({ id }) => !/prefix|rule|fence/.test(typeOf.get(id) ?? ''));
   const marks = new Set(inline.filter(({ id }) => typeOf.get(id) === 'open' || typeOf.get(id) === 'close'));
   const inlineStarts = new Set(
-    [...starts].flatMap(start => inline.find(({ at, isShown }) => isShown && at >= start)?.at ?? []),
+    [...starts.keys()].flatMap(
+      start => inline.find(({ at, isShown }) => isShown && at >= start.at)?.at ?? [],
+    ),
   );
   const found = partsOf(inline, inlineStarts).flatMap(part =>
     replacementsIn(part.chars, marks, part.isCell, repair),
   );
-  repairMarkup(chars, roles, new Set(found.flatMap(({ dropped }) => dropped.map(({ at }) => at))), repair);
+  repairMarkup(
+    chars,
+    roles,
+    starts,
+    new Set(found.flatMap(({ dropped }) => dropped.map(({ at }) => at))),
+    repair,
+  );
   return found;
 }
 

@@ -1,6 +1,7 @@
 /** Keeps a line that one person wrote alone apart from what others wrote at the same place meanwhile. */
+import { prefixOf } from '../../editor/markup/layout.ts';
 import { isBlank, runsOf, type Roles } from '../../editor/markup/roles.ts';
-import { after, areConcurrent, isIn, shownOf, type Char, type Edit } from './weave.ts';
+import { after, areConcurrent, isIn, shownOf, textOf, viewOf, type Char, type Edit } from './weave.ts';
 
 /** A character of content, by its index in the weave. */
 interface Written {
@@ -26,14 +27,18 @@ function belongApart(chars: readonly Char[], a: Written, b: Written, roles: Role
   return (
     areConcurrent(a.edit, b.edit) &&
     (isOnOwnLine(chars, a, b.edit, roles) || isOnOwnLine(chars, b, a.edit, roles)) &&
-    // Someone has seen the two lines, and joined them.
-    !chars.slice(a.at, b.at).some(({ text, deletedBy }) => text === '\n' && deletedBy.some(knowsBoth))
+    !chars.slice(a.at, b.at).some(char =>
+      // Someone has seen the two lines and joined them, or the second author wrote behind words that are still there.
+      char.text === '\n'
+        ? char.deletedBy.some(knowsBoth)
+        : char.isShown && !isBlank(char) && !roles.has(char) && isIn(after(b.edit), char),
+    )
   );
 }
 
-/** The characters before which a line must begin. */
-export function lineStartsIn(chars: readonly Char[], roles: Roles): Set<Char> {
-  const starts = new Set<Char>();
+/** The characters before which a line must begin, each with the prefix that its author wrote behind. */
+export function lineStartsIn(chars: readonly Char[], roles: Roles): Map<Char, string> {
+  const starts = new Map<Char, string>();
   const words = chars.flatMap((char, at) =>
     char.isShown && (char.text === '\n' || !(isBlank(char) || roles.has(char))) ? { ...char, at } : [],
   );
@@ -53,7 +58,9 @@ export function lineStartsIn(chars: readonly Char[], roles: Roles): Set<Char> {
         char => char.insertedBy?.clock.chain === first.edit.clock.chain && roles.get(char)?.type !== 'close',
       );
       if (start && earlier.some(other => belongApart(chars, other, first, roles))) {
-        starts.add(start);
+        const seen = textOf(viewOf(chars.slice(0, chars.indexOf(start)), after(first.edit)));
+        const lead = seen.slice(seen.lastIndexOf('\n') + 1);
+        starts.set(start, roles.get(start)?.type !== 'prefix' && prefixOf(lead) === lead ? lead : '');
         earlier = [];
       }
       earlier.push(first);
@@ -84,6 +91,9 @@ export function repeatedBreaks(chars: readonly Char[], roles: Roles): Char[] {
     if (next === undefined || next.text === '\n') return [];
     const known = run.filter(({ insertedBy }) => isIn(after(insertedBy), next));
     const first = known.find(({ text }) => text === '\n')?.insertedBy;
-    return known.filter(({ text, insertedBy }) => text === '\n' && areConcurrent(insertedBy, first));
+    return known.filter(
+      char =>
+        (char.text === '\n' || roles.get(char)?.type === 'prefix') && areConcurrent(char.insertedBy, first),
+    );
   });
 }

@@ -196,7 +196,13 @@ export function weavesOf(
     .flatMap(region => [...region.edits])
     .reduce((least, { order }) => Math.min(least, order), Infinity);
   const since = rounds.find(round => round.some(({ order }) => order === first))?.[0]?.order ?? first;
-  let bare = regions.map(region => charsIn(text, whole, region));
+  // A restored passage is read as a whole, which takes in the tombstones that it stands for.
+  let bare = regionsOf(text, whole, [...suspects, ...history().filter(isUndo)])
+    .flatMap(wide => {
+      const inside = regions.filter(({ from, to }) => wide.from <= from && to <= wide.to);
+      return inside.length > 0 && wide.to - wide.from <= weaveUnitsMax ? wide : inside;
+    })
+    .map(region => charsIn(text, whole, region));
   let all = woven(bare, history(), log);
   // A deleted fence had its partner anywhere on the page.
   if (

@@ -1,6 +1,7 @@
 /** Restores the markup of merged lines, by the same rules as the editor's keys (src/app/editor/markup). */
 import { changesTo, restoreMarkup } from '../../editor/markup/restore.ts';
 import {
+  assign,
   runsOf,
   spanOf,
   textOf,
@@ -64,10 +65,11 @@ function noteLostLinks(
   }
 }
 
-/** Adds to what `repair` has for these characters. `leaving`: the positions of those that go by other means. */
+/** Adds to what `repair` has for these characters. `starts`: from `lineStartsIn`. `leaving`: the positions of those that go by other means. */
 export function repairMarkup(
   chars: readonly Char[],
   roles: Roles,
+  starts: ReadonlyMap<Char, string>,
   leaving: ReadonlySet<number>,
   repair: Repair,
 ): void {
@@ -79,6 +81,12 @@ export function repairMarkup(
     repair.inserted.delete(at);
     return units;
   };
+  const breakBefore = (char: Char): Unit[] => {
+    const prefix = starts.get(char);
+    return prefix === undefined
+      ? []
+      : [{ text: '\n' }, ...assign(roles, { type: 'prefix', units: unitsOf(prefix), isInert: false })];
+  };
   const deleted = new Set([
     ...chars.filter(({ isShown, at }) => !isShown || leaving.has(at) || repair.deleted.has(at)),
     ...orphanedPrefixes(chars, roles),
@@ -86,7 +94,7 @@ export function repairMarkup(
     ...repeatedBreaks(chars, roles),
   ]);
   const units = [
-    ...chars.flatMap(char => (char.isShown ? [...planned(char.at), char] : char)),
+    ...chars.flatMap(char => (char.isShown ? [...breakBefore(char), ...planned(char.at), char] : char)),
     ...planned(from + shown.length),
   ];
   const restored = restoreMarkup({ units, deleted, roles, survives });

@@ -1,0 +1,138 @@
+/** One person's keys in a real editor. `‸` marks the caret, or both ends of the selection. */
+import { afterEach, expect, test } from 'vitest';
+import { cdp } from 'vitest/browser';
+import { eventually } from '../../testing/eventually.ts';
+import { PlainPage } from '../../testing/plain-page.ts';
+import { PlainValues } from '../../testing/plain-session.ts';
+import { press, type, useClipboard } from '../../testing/random-user/keyboard.ts';
+import { openEditor, type PageEditor } from '../editor.ts';
+import { linkTo } from '../link-edits.ts';
+import { focusCaret } from '../preview/cell-editor.ts';
+import { preview } from '../preview/preview.ts';
+
+let editor: PageEditor;
+afterEach(() => editor.close());
+
+function open(marked: string): PlainPage {
+  const page = new PlainPage(marked.replaceAll('‸', ''));
+  const ignore = (): void => undefined;
+  editor = openEditor({
+    parent: document.body,
+    page,
+    values: new PlainValues(),
+    onComment: ignore,
+    onTitle: ignore,
+    preview,
+  });
+  const anchor = marked.indexOf('‸');
+  editor.view.dispatch({ selection: { anchor, head: Math.max(anchor, marked.lastIndexOf('‸') - 1) } });
+  focusCaret(editor.view);
+  return page;
+}
+
+/** `keys`: text, with named keys in braces. */
+async function afterKeys(marked: string, keys: string): Promise<string> {
+  const page = open(marked);
+  const clipboard = new DataTransfer();
+  for (const [part, name] of keys.matchAll(/\{(.+?)\}|[^{]+/g))
+    if (name === 'cut' || name === 'paste') await useClipboard(name, clipboard);
+    else await (name ? press(name) : type(part));
+  return page.text();
+}
+
+test.each([
+  ['2*3*4', '2\\*3\\*4'],
+  ['2**3 or 4**5', '2\\*\\*3 or 4\\*\\*5'],
+  ['(a)*(b)*(c)', '(a)\\*(b)\\*(c)'],
+  ['Spieler*innen und Trainer*innen', 'Spieler\\*innen und Trainer\\*innen'],
+  ['**Chef*in** *Chef*in*', '**Chef\\*in** *Chef\\*in*'],
+  ['3. April\n\n17. April\n\n1. Mai', '3\\. April\n\n17\\. April\n\n1. Mai'],
+  ['1. Mai\n\n1. Juni', '1. Mai\n\n1\\. Juni'],
+  ['- 1. Mai', '- 1\\. Mai'],
+  ['[Ana]: agreed', '\\[Ana]: agreed'],
+])('typed text shows as typed: %j', async (keys, text) => {
+  expect(await afterKeys('‸', keys)).toBe(text);
+});
+
+test.each([
+  '**a b** *c* _d_ ~~e~~',
+  '***a*** **b**s **c *d* e**',
+  '这是**粗体**字',
+  '`2*3*4` `*a* b`',
+  '[a](http://b.example/c*d*e)',
+  '[a][b]\n\n[b]: http://c.example',
+  '## A\n\n---\n\n17.5 m\n\n- [ ] b',
+  '```js\n2*3\n5. a\n```\nb',
+  'a_b_c 5 * 3 -1 #2',
+])('typed Markdown is stored unchanged: %j', async keys => {
+  expect(await afterKeys('‸', keys)).toBe(keys);
+});
+
+const table = (row: string): string => `| A | B |\n| - | - |\n| ${row} |`;
+
+test.each([
+  ['‸', '{Mod-b}Agenda\n\nFirst', '**Agenda**\n\nFirst'],
+  ['‸', '{Mod-b}a b{Mod-i} c{Mod-i}{Mod-b} d', '**a b _c_** d'],
+  ['‸', '{Mod-b}2*3', '**2\\*3**'],
+  ['‸', '{Mod-i}a{Backspace}', ''],
+  ['a‸', '{Mod-b}\nb', 'a\nb'],
+  ['**a‸b**', '\nc', '**a**\n**cb**'],
+  ['- [a‸b](c)', '\n', '- [a](c)\n- [b](c)'],
+  ['**ab**‸', '{Backspace}', '**a**'],
+  ['**a b‸**', '{Backspace}c', '**a c**'],
+  ['[ab](c)‸', '{Backspace}', '[a](c)'],
+  ['[a](bc‸)', '{Backspace}d', '[a](bd)'],
+  ['a ![b](c)‸', '{Backspace}', 'a '],
+  ['‸`ab`', '{Delete}', '`b`'],
+  ['_a_‸', 'b', '*a*b'],
+  ['**a**‸\n**b**', '{Delete}', '**ab**'],
+  ['**a‸**‸', '{Backspace}', 'a'],
+  ['‸a [b‸c](d)', '12', '12[c](d)'],
+  ['**a‸b** c‸ d', '{cut}{End} {paste}', '**a** d **b** c'],
+  ['2\\*‸3', '{Backspace}', '23'],
+  ['Intro‸\n## Money', '{Delete}', 'IntroMoney'],
+  ['a‸\n- [ ] b', '{Delete}', 'ab'],
+  ['‸\n## Money', '{Delete}', '## Money'],
+  ['- on ‸17. April', '\n', '- on\n- 17\\. April'],
+  ['- [x] ‸Pay', '\n', '- [ ] \n- [x] Pay'],
+  ['a\n\n---‸', 'b', 'a\n\n---\nb'],
+  ['‸a\n```\nb‸c\n```', '{Backspace}', 'c\n'],
+  ['‸ b', '*a*', '*a* b'],
+  ['‸b', '**a** ', '**a** b'],
+  ['a\n‸\nb‸c', '{Mod-Enter}', 'a\n\nbc\n'],
+  ['un*believ*able‸', ' x\n', 'un*believ*able x\n'],
+  ['**a\nb** c‸', '\n', '**a\nb** c\n'],
+  [table('a‸ | b'), ' 2*3*4', table('a 2\\*3\\*4 | b')],
+  [table('a‸ | b'), ' {Mod-b}x y z', table('a **x y z** | b')],
+  [`‸x\n\n${table('a | ')}‸`, '{Mod-b}', '**x**\n\n| **A** | **B** |\n| - | - |\n| **a** |  |'],
+])('markup stays whole in %j after %j', async (marked, keys, text) => {
+  expect(await afterKeys(marked, keys)).toBe(text);
+});
+
+test('a link over a table goes cell by cell', () => {
+  const page = open(`‸x\n\n${table('a | b')}‸`);
+  linkTo(editor.view, 'u');
+  expect(page.text()).toBe('[x](u)\n\n| [A](u) | [B](u) |\n| - | - |\n| [a](u) | [b](u) |');
+});
+
+test('pasted Markdown is stored unchanged', async () => {
+  const page = open('‸');
+  const markdown = '3. a*b*c\n3. **d\n   e**\n\n[f]: g\n\nH\n---\n\n    - i';
+  const clipboard = new DataTransfer();
+  clipboard.setData('text/plain', markdown);
+  await useClipboard('paste', clipboard);
+  expect(page.text()).toBe(markdown);
+});
+
+test('a word from an input method gets its style when the composition ends', async () => {
+  const page = open('a ‸');
+  await press('Mod-b');
+  for (const text of ['に', 'にほ'])
+    await cdp().send('Input.imeSetComposition', {
+      text,
+      selectionStart: text.length,
+      selectionEnd: text.length,
+    });
+  await cdp().send('Input.insertText', { text: '日本' });
+  await eventually(() => expect(page.text()).toBe('a **日本**'));
+});

@@ -10,6 +10,7 @@ import {
 } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
+import { wordsFrom } from '../block-marks.ts';
 import { completeEdit, extentOf, isVerbatim, regionAround, type Completion } from './complete-edit.ts';
 import { fenceOf, isRule, prefixOf } from './layout.ts';
 import { readRoles } from './read.ts';
@@ -158,8 +159,24 @@ function completeCopy(text: string, state: EditorState): string {
   return textOf(restoreMarkup({ units: copied, deleted: new Set(), roles, survives: () => true }));
 }
 
+/** An undo, or someone else's edit, can leave the caret before a line's prefix. Words belong behind it. */
+const typeBehindPrefix = EditorView.inputHandler.of((view, from, to, text) => {
+  const line = view.state.doc.lineAt(from);
+  if (to !== line.from || /[#>\n]/.test(text) || view.compositionStarted) return false;
+  const at = wordsFrom(view.state, line);
+  if (at > from)
+    view.dispatch({
+      changes: { from: at, insert: text },
+      selection: { anchor: at + text.length },
+      scrollIntoView: true,
+      userEvent: 'input.type',
+    });
+  return at > from;
+});
+
 export const markupFilter: Extension = [
   typing,
+  typeBehindPrefix,
   EditorState.transactionFilter.of(transaction => {
     const specs = complete(transaction);
     return specs.length > 0 ? [transaction, ...specs] : transaction;

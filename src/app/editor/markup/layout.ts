@@ -8,7 +8,7 @@ import { isDelimiterRow, pipesIn } from '../table-cells.ts';
 import { linesOf, textOf, type Unit } from './roles.ts';
 
 const prefixPattern =
-  /^(?:[ \t]*(?:> ?|(?:[-*+]|\d{1,9}[.)])[ \t](?: *\[[ xX]\] )?)){0,20}(?: {0,3}#{1,6}[ \t])?/;
+  /^(?:[ \t]*(?:> ?|(?:[-*+]|\d{1,9}[.)])[ \t])){0,20}(?:(?<=[-*+.)][ \t]) *\[[ xX]\] | {0,3}#{1,6}[ \t])?/;
 export const prefixOf = (line: string): string => prefixPattern.exec(line)?.[0] ?? '';
 export const fenceOf = (line: string): string | undefined =>
   /^\s*(`{3,}(?!.*`)|~{3,})/.exec(line.slice(prefixOf(line).length))?.[1];

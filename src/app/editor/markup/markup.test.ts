@@ -97,6 +97,7 @@ test.each([
   ['- [x] ‸Pay', '\n', '- [ ] \n- [x] Pay'],
   ['a\n\n---‸', 'b', 'a\n\n---\nb'],
   ['‸a\n```\nb‸c\n```', '{Backspace}', 'c\n'],
+  ['‸1. a', '23', '1. 23a'],
   ['‸ b', '*a*', '*a* b'],
   ['‸b', '**a** ', '**a** b'],
   ['a\n‸\nb‸c', '{Mod-Enter}', 'a\n\nbc\n'],

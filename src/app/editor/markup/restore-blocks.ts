@@ -51,13 +51,15 @@ function withWholeBox(prefix: readonly Unit[]): Unit[] {
     : prefix.toSpliced(box.index + 1, box[0].length - 1);
 }
 
+/** Ticking and indenting change a prefix without making it another. */
+export const isOnePrefix = (units: readonly Unit[], roles: Roles): boolean =>
+  new Set(units.flatMap(unit => (/[ xX]/.test(unit.text) ? [] : (roles.get(unit) ?? [])))).size <= 1;
+
 /** Of several prefixes on one line the first stays, so all devices delete the same ones. */
 function onePrefix(all: readonly Unit[], roles: Roles): Unit[] {
   const units = withWholeBox(all);
   const text = textOf(units);
-  // Ticking and indenting change a prefix without making it another.
-  const origins = new Set(units.filter(unit => !/[ xX]/.test(unit.text)).map(unit => roles.get(unit)));
-  if (origins.size <= 1 && prefixOf(text) === text) return units;
+  if (isOnePrefix(units, roles) && prefixOf(text) === text) return units;
   const first = /(?:> )?(?: *(?:[-*+]|\d{1,9}[.)]) (?:\[[ xX]\] )?|#{1,6} )|> /.exec(text);
   return first ? units.slice(first.index, first.index + first[0].length) : [];
 }

@@ -175,6 +175,34 @@ function styleAtoms(words: readonly Unit[], styles: StyleMap, ...which: readonly
         for (const unit of atom) styles.set(unit, { ...styles.get(unit), [kind]: '' });
 }
 
+/** The delimiters before each other character, and before the end. */
+function gapsOf(units: readonly Unit[], roles: Roles): Map<Unit | undefined, Unit[]> {
+  const gaps = new Map<Unit | undefined, Unit[]>();
+  let gap: Unit[] = [];
+  for (const unit of units)
+    if (spanOf(roles.get(unit))) gap.push(unit);
+    else {
+      gaps.set(unit, gap);
+      gap = [];
+    }
+  return gaps.set(undefined, gap);
+}
+
+/**
+ * Writes `wanted` with as much of `old` as fits. Of several copies the first stays, so devices that have
+ * made the same repair then only delete, and all delete the same.
+ */
+function reusing(old: readonly Unit[], wanted: readonly Unit[], roles: Roles): Unit[] {
+  const partsOf = (gap: readonly Unit[]) =>
+    delimitersIn(gap, roles).flatMap(({ span, units }) =>
+      span.kind === 'Link' ? [units] : units.map(unit => [unit]),
+    );
+  const left = partsOf(old);
+  return partsOf(wanted).flatMap(
+    part => left.splice(0, left.findIndex(one => textOf(one) === textOf(part)) + 1).at(-1) ?? part,
+  );
+}
+
 export function restoreInline(passage: readonly Unit[], roles: Roles, styles: StyleMap): readonly Unit[] {
   if (isSound(passage, roles, styles)) return passage;
   const words = passage.filter(unit => !spanOf(roles.get(unit)));
@@ -185,24 +213,9 @@ export function restoreInline(passage: readonly Unit[], roles: Roles, styles: St
     assign(roles, { type: 'close', units: span.close, span });
   }
 
-  // A delimiter that is already in its place stays. Of several copies that is the first, on every device.
-  const old = new Map<Unit | undefined, readonly Unit[]>(
-    delimitersIn(passage, roles).flatMap(({ units, isWhole }) => (isWhole ? [[units[0], units]] : [])),
-  );
-  let next = 0;
-  return draft.units.flatMap(unit => {
-    const role = roles.get(unit);
-    if (!role || !spanOf(role)) {
-      next = Math.max(next, passage.indexOf(unit, next) + 1);
-      return unit;
-    }
-    if (unit !== role.units[0]) return [];
-    for (let at = next; spanOf(roles.get(passage[at])); at++) {
-      const same = old.get(passage[at]);
-      if (!same || textOf(same) !== textOf(role.units) || roles.get(same[0])?.type !== role.type) continue;
-      next = at + same.length;
-      return same;
-    }
-    return role.units;
-  });
+  const old = gapsOf(passage, roles);
+  return [...gapsOf(draft.units, roles)].flatMap(([word, gap]) => [
+    ...reusing(old.get(word) ?? [], gap, roles),
+    ...(word ? [word] : []),
+  ]);
 }

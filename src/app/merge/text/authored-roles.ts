@@ -6,6 +6,7 @@
 import { opKey } from '../../../crdt/context.ts';
 import { idAt } from '../../../crdt/text/id-range.ts';
 import { readRoles } from '../../editor/markup/read.ts';
+import { isOnePrefix } from '../../editor/markup/restore-blocks.ts';
 import { assign, spanOf, textOf, type Role, type Roles, type Unit } from '../../editor/markup/roles.ts';
 import { after, isIn, isUndo, viewOf, type Char, type Edit, type Version } from './weave.ts';
 
@@ -74,10 +75,20 @@ function replay(chars: readonly Char[], edit: Edit, roles: Roles, originals: Rea
   const isWritten = added.length > 0 && !isUndo(edit);
   const wasSound = seen.every(char => roles.get(char)?.type === was.get(char)?.type);
   const isNew = new Set<Unit>(added.filter(char => !originals.has(char)));
+  // Rewriting delimiters can give an old star another meaning.
+  const isDelimiter = (char: Char): boolean =>
+    spanOf(isNew.has(char) ? is.get(char) : roles.get(char)) !== undefined;
+  const rewrote = chars.some(
+    char => (char.insertedBy === edit || char.deletedBy.includes(edit)) && isDelimiter(char),
+  );
+  const isRewritten =
+    rewrote && left.every(char => isDelimiter(char) === (spanOf(is.get(char)) !== undefined));
   for (const role of new Set(is.values())) {
     const { units } = role;
+    if (isRewritten && spanOf(role) && units.some(unit => meaningOf(roles.get(unit)) !== meaningOf(role)))
+      assign(roles, role);
     if (units.every(unit => meaningOf(was.get(unit)) === meaningOf(role))) continue;
-    if (wasSound && isWritten) assign(roles, role);
+    if (wasSound && isWritten && (role.type !== 'prefix' || isOnePrefix(units, roles))) assign(roles, role);
     else {
       // In a damaged line, the parser's word counts only for new markup, and for text that this edit made markup.
       const promoted = units.filter(

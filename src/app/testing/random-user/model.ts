@@ -172,8 +172,12 @@ export class Model {
       if (copies !== '' && text.split('').some(unit => copies.includes(unit)) && /\p{P}/u.test(text))
         phrase.isEdited = true;
     }
+    // A style that ends inside a phrase hides later edits of it from this comparison.
+    const isCutByMarks = (text: string): boolean =>
+      !is.includes(text) && withoutMarks(is).includes(withoutMarks(text));
     for (const text of writes.split(/[\n\t]/))
-      if (/[^\p{L} ]/u.test(text)) this.#phrases.push({ text: text.trim(), isEdited: false });
+      if (/[^\p{L} ]/u.test(text))
+        this.#phrases.push({ text: text.trim(), isEdited: isCutByMarks(text.trim()) });
     for (const read of [plain, withoutMarks]) {
       const old = numbersIn(read(before.source));
       for (const number of numbersIn(read(after.source)))

@@ -111,7 +111,7 @@ export function completeEdit(
     return !role || (role.type === read.get(unit)?.type && !ends.some(one => deleted.has(one)));
   });
   const splitsLine =
-    spansAround(roles, slice(before, extent.from - 1, extent.to + 1)) && textOf([...inserted]).includes('\n');
+    textOf([...inserted]).includes('\n') && spansAround(roles, slice(before, extent.from - 1, extent.to + 1));
   if (origin !== 'command' && isIntact && !splitsLine && restyled.length === 0)
     return { changes: ChangeSet.empty(edit.newLength), mapCaret: at => at };
   // New markup counts if the edit wrote all of it, or changed a prefix.

@@ -64,10 +64,11 @@ function onePrefix(all: readonly Unit[], roles: Roles): Unit[] {
   return first ? units.slice(first.index, first.index + first[0].length) : [];
 }
 
-/** Content at the start of a line must not read as a prefix or a definition. */
-function escapedStart(words: readonly Unit[], roles: Roles): readonly Unit[] {
+/** Content at the start of a line must not read as a prefix or a definition. In a list, a bare number is an empty item. */
+function escapedStart(words: readonly Unit[], roles: Roles, isBelowNumber: boolean): readonly Unit[] {
   const text = textOf(words);
-  const isMarkup = prefixOf(text) !== '' || definitionPattern.test(text) || /^ *\d+[.)]\s*$/.test(text);
+  const isMarkup =
+    prefixOf(text) !== '' || definitionPattern.test(text) || (!isBelowNumber && /^ *\d+[.)]\s*$/.test(text));
   const at = text.search(/[^\s\d]/);
   return isMarkup && !roles.has(words[at]) ? words.toSpliced(at, 0, ...newEscape(roles)) : words;
 }
@@ -101,10 +102,12 @@ export function restorePrefixes(
 }
 
 export function escapeLineStarts(all: readonly Unit[], roles: Roles): Unit[] {
-  return layoutOf(all).flatMap(({ type, units }) => {
+  return layoutOf(all).flatMap(({ type, units }, n, lines) => {
     const prefix = units.filter(unit => roles.get(unit)?.type === 'prefix');
     if (type !== 'text' || textOf(prefix).includes('#')) return units;
-    return prefix.concat(escapedStart(units.slice(prefix.length), roles));
+    return prefix.concat(
+      escapedStart(units.slice(prefix.length), roles, /^ *\d+[.)]\s/.test(textOf(lines[n - 1]?.units ?? []))),
+    );
   });
 }
 

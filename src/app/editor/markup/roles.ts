@@ -54,9 +54,9 @@ export function runsOf<T>(
 ): T[][] {
   const runs: T[][] = [];
   for (const next of all) {
-    const run = runs.at(-1) ?? [];
-    const last = run.at(-1);
-    if (last !== undefined && continues(last, next, run)) run.push(next);
+    const run = runs.at(-1);
+    const last = run?.at(-1);
+    if (run && last !== undefined && continues(last, next, run)) run.push(next);
     else runs.push([next]);
   }
   return runs;

@@ -16,6 +16,14 @@ const sign = /[\n*_~`[\]()\\#>+\-.:|]/;
 const meaningOf = (role: Role | undefined): string =>
   role ? role.type + textOf(spanOf(role)?.close ?? role.units) : '';
 
+/** Edits of one author in a row, and the indexes of the first and the last character that they touch. */
+interface Turn {
+  readonly first: Edit;
+  last: Edit;
+  readonly from: number;
+  to: number;
+}
+
 /** The indexes of the characters that each edit inserted or deleted, with the edits in the order of delivery. */
 function placesByEdit(chars: readonly Char[]): [Edit, number[]][] {
   const places = new Map<Edit, number[]>();
@@ -23,6 +31,37 @@ function placesByEdit(chars: readonly Char[]): [Edit, number[]][] {
     for (const edit of deletedBy.concat(insertedBy ?? []))
       if (!places.get(edit)?.push(at)) places.set(edit, [at]);
   return [...places].sort(([a], [b]) => a.order - b.order);
+}
+
+/**
+ * Joins each stretch that one author typed in a row, without hearing from anyone, into one turn. Replaying
+ * every key of a long absence would take seconds.
+ */
+function turnsOf(chars: readonly Char[]): Turn[] {
+  const turns: Turn[] = [];
+  const open = new Map<number, Turn>();
+  for (const [edit, places] of placesByEdit(chars)) {
+    const { chain, counts } = edit.clock;
+    const isTyping = edit.ops.every(({ type }) => type === 'insert');
+    const turn = open.get(chain);
+    const from = places[0] ?? 0;
+    const to = places.at(-1) ?? 0;
+    if (
+      turn &&
+      isTyping &&
+      from === turn.to + 1 &&
+      counts.every((count, n) => n === chain || count === (turn.last.clock.counts[n] ?? 0))
+    ) {
+      turn.last = edit;
+      turn.to = to;
+      continue;
+    }
+    const next = { first: edit, last: edit, from, to };
+    turns.push(next);
+    if (isTyping) open.set(chain, next);
+    else open.delete(chain);
+  }
+  return turns;
 }
 
 /** The character that each restored one stands for. */
@@ -61,12 +100,20 @@ function walk(
   return at;
 }
 
-function replay(chars: readonly Char[], edit: Edit, roles: Roles, originals: ReadonlyMap<Unit, Char>): void {
-  const seen = viewOf(chars, other => other !== edit && after(edit)(other));
-  const left = viewOf(chars, after(edit));
+function replay(
+  chars: readonly Char[],
+  { first, last: edit }: Turn,
+  roles: Roles,
+  originals: ReadonlyMap<Unit, Char>,
+): void {
+  const knew = after(first);
+  const before: Version = other => other !== first && knew(other);
+  const seen = viewOf(chars, before);
+  const version = after(edit);
+  const left = viewOf(chars, version);
   const was = readRoles(seen);
   const is = readRoles(left);
-  const added = left.filter(({ insertedBy }) => insertedBy === edit);
+  const added = left.filter(char => !isIn(before, char));
   // An undo brings characters back as what they were.
   for (const char of added) {
     const role = roles.get(originals.get(char));
@@ -78,16 +125,15 @@ function replay(chars: readonly Char[], edit: Edit, roles: Roles, originals: Rea
   // Rewriting delimiters can give an old star another meaning.
   const isDelimiter = (char: Char): boolean =>
     spanOf(isNew.has(char) ? is.get(char) : roles.get(char)) !== undefined;
-  const rewrote = chars.some(
-    char => (char.insertedBy === edit || char.deletedBy.includes(edit)) && isDelimiter(char),
-  );
+  const rewrote = added.some(isDelimiter) || seen.some(char => isDelimiter(char) && !isIn(version, char));
   const isRewritten =
     rewrote && left.every(char => isDelimiter(char) === (spanOf(is.get(char)) !== undefined));
   for (const role of new Set(is.values())) {
     const { units } = role;
-    if (isRewritten && spanOf(role) && units.some(unit => meaningOf(roles.get(unit)) !== meaningOf(role)))
-      assign(roles, role);
-    if (units.every(unit => meaningOf(was.get(unit)) === meaningOf(role))) continue;
+    const differsIn = (other: Roles): boolean =>
+      [...new Set(units.map(unit => other.get(unit)))].some(one => meaningOf(one) !== meaningOf(role));
+    if (isRewritten && spanOf(role) && differsIn(roles)) assign(roles, role);
+    if (!differsIn(was)) continue;
     if (wasSound && isWritten && (role.type !== 'prefix' || isOnePrefix(units, roles))) assign(roles, role);
     else {
       // In a damaged line, the parser's word counts only for new markup, and for text that this edit made markup.
@@ -108,30 +154,40 @@ function replay(chars: readonly Char[], edit: Edit, roles: Roles, originals: Rea
 
 export function authoredRoles(chars: readonly Char[]): Roles {
   const roles = readRoles(viewOf(chars, () => false));
-  const edits = placesByEdit(chars);
+  const turns = turnsOf(chars);
   const originals = originalsIn(
     chars,
-    edits.map(([edit]) => edit),
+    turns.map(({ first }) => first),
   );
-  const hasFences = /```|~~~/.test(textOf(chars));
-  for (const [edit, places] of edits) {
-    const around = (isEnd: (char: Char, last?: Char) => boolean): Char[] =>
-      chars.slice(
-        walk(chars, after(edit), places[0] ?? 0, -1, isEnd),
-        walk(chars, after(edit), places.at(-1) ?? 0, 1, isEnd) + 1,
-      );
-    if (
-      !around(() => true).some(
-        char => roles.has(char) || (sign.test(char.text) && (char.text !== '\n' || char.insertedBy === edit)),
-      )
-    )
-      continue;
-    replay(
-      hasFences ? chars : around((char, last) => char.text === '\n' && last?.text === '\n'),
-      edit,
-      roles,
-      originals,
+  const fences = chars.flatMap(({ text }, at) =>
+    /[`~]/.test(text) &&
+    chars[at + 3]?.text !== text &&
+    chars[at + 1]?.text === text &&
+    chars[at + 2]?.text === text
+      ? at
+      : [],
+  );
+  for (const turn of turns) {
+    const version = after(turn.last);
+    const around = (
+      from: number,
+      to: number,
+      isEnd: (char: Char, last?: Char) => boolean,
+    ): [number, number] => [walk(chars, version, from, -1, isEnd), walk(chars, version, to, 1, isEnd) + 1];
+    const [start, end] = around(turn.from, turn.to, () => true);
+    const touched = [
+      ...chars.slice(turn.from, turn.to + 1),
+      ...[chars[start], chars[end - 1]].filter(char => char?.text !== '\n'),
+    ];
+    const isAtLineStart = start === 0 || chars[start]?.text === '\n';
+    if (!isAtLineStart && !touched.some(char => roles.has(char) || sign.test(char?.text ?? ''))) continue;
+    const [from, to] = around(turn.from, turn.to, (char, last) => char.text === '\n' && last?.text === '\n');
+    // Whether a line is code depends on all fences above it, and a new fence changes all lines below.
+    const fencesAbove = fences.filter(
+      at => at < from && chars.slice(at, at + 1).some(char => isIn(version, char)),
     );
+    const isNearCode = fencesAbove.length % 2 === 1 || fences.some(at => from <= at && at < to);
+    replay(isNearCode ? chars : chars.slice(from, to), turn, roles, originals);
   }
   return roles;
 }

@@ -93,6 +93,11 @@ class InPageDevice implements Device {
   async focus(): Promise<void> {
     // Only one editor can have the focus, and laying out the others at each delivery is slow.
     for (const host of document.querySelectorAll<HTMLElement>('.device')) host.hidden = host !== this.#host;
+    // No frame passes, so this makes CodeMirror find what is in sight.
+    if (this.#view.viewport.to - this.#view.viewport.from < this.#view.state.doc.length) {
+      this.#view.requestMeasure();
+      this.#view.lineBlockAtHeight(0);
+    }
     await this.#draw();
     if (!this.#view.contentDOM.contains(document.activeElement)) focusCaret(this.#view);
   }
@@ -122,6 +127,7 @@ class InPageDevice implements Device {
       session,
       page: session.pageOf(documentId),
     });
+    await this.focus();
     this.#view.dispatch({ selection: { anchor: 0 }, effects: letGo.of(null) });
     this.#host.append(reading);
     await reading.updateComplete;

@@ -50,7 +50,7 @@ export function fitted(
   const isBegun = words === '' && mark !== '' && kindOf(mark) === first;
   const start = isBegun ? from - mark.length : from;
   const isItem = kinds.list.test(mark);
-  const inset = lead + (isItem && first !== 'list' ? ' '.repeat(mark.length) : '');
+  const inset = lead + (isItem && first !== 'list' ? ' '.repeat(mark.replace(/\[.*/, '').length) : '');
 
   let before = 0;
   // A task or a heading holds only words.

@@ -133,7 +133,6 @@ const keys = keymap.of([
   {
     key: 'Enter',
     run: insertNewline,
-    shift: view => !view.state.selection.main.empty && insertNewline(view),
   },
   { key: 'Tab', run: tab(true), shift: tab(false) },
   // CodeMirror would indent a paragraph until it is code.

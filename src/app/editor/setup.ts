@@ -36,6 +36,12 @@ const wholeCharacters = EditorState.transactionFilter.of(transaction => {
   return specs;
 });
 
+/** CodeMirror maps a selection inside replaced text to one that ends before it begins, on which the next key throws. */
+const orderedSelection = EditorState.transactionFilter.of(transaction => {
+  const { from, to } = transaction.newSelection.main;
+  return from > to ? [transaction, { selection: { anchor: from }, sequential: true }] : transaction;
+});
+
 /** Alt with a letter or a mark: see keys.ts. CodeMirror has a few of these for programmers. */
 const typesCharacter = /(?:^| |Mod-|Shift-)Alt-\S(?: |$)/;
 
@@ -50,6 +56,7 @@ export function editorExtensions(look: Extension = markdown, label = 'Page'): Ex
     EditorState.lineSeparator.of('\n'),
     EditorView.clipboardInputFilter.of(cleanText),
     wholeCharacters,
+    orderedSelection,
     links,
     look,
     keymap.of(defaultKeymap.filter(({ key = '', mac = '' }) => !typesCharacter.test(`${key} ${mac}`))),

@@ -96,7 +96,7 @@ function completeTyping(transaction: Transaction, from: number, to: number): Tra
   // A space cannot end a pair, nor can punctuation before a word. It goes behind, and the next letter takes it back in.
   const pushedOut = completion.changes.empty ? {} : emphasisAt(startState, from);
   const next = {
-    from: caret - undecided.length,
+    from: Math.min(caret, completion.changes.mapPos(stretch.to - undecided.length, 1)),
     to: caret,
     styles: !/[*_~]/.test(undecided) ? { ...pushedOut, ...styles } : {},
   };

@@ -98,6 +98,9 @@ test.each([
   ['a\n\n---‸', 'b', 'a\n\n---\nb'],
   ['‸a\n```\nb‸c\n```', '{Backspace}', 'c\n'],
   ['‸1. a', '23', '1. 23a'],
+  [table('a‸ | b'), ' {Mod-b}x: y, z', table('a **x: y, z** | b')],
+  ['‸', '{Mod-b}a, b - c.  (d) e', '**a, b - c.  (d) e**'],
+  ['‸d', '{Mod-b}a, b', '**a, b**d'],
   ['‸ b', '*a*', '*a* b'],
   ['‸b', '**a** ', '**a** b'],
   ['a\n‸\nb‸c', '{Mod-Enter}', 'a\n\nbc\n'],
@@ -114,6 +117,13 @@ test('a link over a table goes cell by cell', () => {
   const page = open(`‸x\n\n${table('a | b')}‸`);
   linkTo(editor.view, 'u');
   expect(page.text()).toBe('[x](u)\n\n| [A](u) | [B](u) |\n| - | - |\n| [a](u) | [b](u) |');
+});
+
+test('keys work after someone else has replaced the text around the selection', async () => {
+  const page = open('a b‸c‸d e');
+  page.receive([{ from: 2, to: 5, insert: 'xy' }], { name: 'Bo', colour: 1 });
+  await press('Shift-Enter');
+  expect(page.text()).toBe('a xy\ne');
 });
 
 test('pasted Markdown is stored unchanged', async () => {

@@ -240,7 +240,7 @@ export class Model {
     const versions = first.look.conflicts.flat().join('\n');
     const quoted = devices.flatMap(({ look }) => look.quoted).join('\n');
     this.#checkNothingLost(page, versions, quoted);
-    this.#checkNothingInvented(page, first.look.conflicts.length > 0);
+    this.#checkNothingInvented(page, versions);
     const text = textOf(page);
     const isFixed = (letter: string): boolean =>
       this.#isOriginal(letter) && text.includes(letter) && !versions.includes(letter);
@@ -282,15 +282,19 @@ export class Model {
       if (!phrase.isEdited && !all.includes(phrase.text)) this.faults.push(`altered: ${phrase.text}`);
   }
 
-  #checkNothingInvented(page: Drawn, hasConflicts: boolean): void {
+  #checkNothingInvented(page: Drawn, versions: string): void {
     for (const number of numbersIn(textOf(page)))
       if (!this.#numbers.has(number)) this.faults.push(`spliced: ${number}`);
-    const edited = this.#phrases.flatMap(({ text, isEdited }) => (isEdited ? text : [])).join('');
+    const isRepeated = (text: string): boolean =>
+      [...lettersIn(text), ...numbersIn(text)].some(part => versions.includes(part));
+    const edited = this.#phrases
+      .flatMap(({ text, isEdited }) => (isEdited || isRepeated(text) ? text : []))
+      .join('');
     for (const { text, isCode } of [
       ...page.lines,
       ...page.tables.flat(2).map(cell => ({ text: cell, isCode: false })),
     ]) {
-      let rest = hasConflicts ? text.replace(/\(?deleted\)?|\//g, '') : text;
+      let rest = versions !== '' ? text.replace(/\(?deleted\)?|\//g, '') : text;
       for (const phrase of this.#phrases) rest = rest.replaceAll(phrase.text, '');
       // "Keep both" writes a slash between the versions.
       const granted =

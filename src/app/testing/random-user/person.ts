@@ -177,7 +177,8 @@ export class Person {
       case 'reload':
         await this.#device.reload();
         this.#look = await this.#device.look();
-        return this.#stage.note(this.#number, 'reloads', this.#look);
+        this.#stage.note(this.#number, 'reloads', this.#look);
+        return;
       default:
         return assertNever(action);
     }

@@ -98,8 +98,10 @@ export const pastes: Extension = EditorView.domEventHandlers({
     if (isOurs(clip)) {
       void bringPictures(view, clip).catch(console.error);
       // A heading, a list or a table cannot begin in the middle of a line.
-      const { from } = state.selection.main;
-      if (!hasBlockAtEdge(clip.text, from === state.doc.lineAt(from).from)) return false;
+      const { from, to } = state.selection.main;
+      const neighbours = state.sliceDoc(Math.max(0, from - 2), from) + state.sliceDoc(to, to + 2);
+      if (/^\n*$/.test(neighbours) || !hasBlockAtEdge(clip.text, from === state.doc.lineAt(from).from))
+        return false;
       openPlace(view).fill(cleanText(clip.text));
       return true;
     }

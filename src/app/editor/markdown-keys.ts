@@ -130,10 +130,7 @@ const keys = keymap.of([
   { key: 'Mod-Enter', run: collapse },
   { key: 'Enter', run: enter },
   // A page has no code indentation to carry over to the next line.
-  {
-    key: 'Enter',
-    run: insertNewline,
-  },
+  { key: 'Enter', run: insertNewline },
   { key: 'Tab', run: tab(true), shift: tab(false) },
   // CodeMirror would indent a paragraph until it is code.
   { key: 'Mod-]', run: tab(true) },

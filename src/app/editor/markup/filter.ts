@@ -17,7 +17,7 @@ import { readRoles } from './read.ts';
 import { restoreMarkup } from './restore.ts';
 import { textOf, unitsOf } from './roles.ts';
 import { escapesFor } from './typed-text.ts';
-import { emphasisAt, setTyping, typing } from './typing-state.ts';
+import { emphasisAt, endTypingOnLeave, setTyping, typing } from './typing-state.ts';
 
 /** Marks a transaction whose command has called `completeEdit` itself. */
 export const isComplete = Annotation.define<true>();
@@ -176,6 +176,7 @@ const typeBehindPrefix = EditorView.inputHandler.of((view, from, to, text) => {
 
 export const markupFilter: Extension = [
   typing,
+  endTypingOnLeave,
   typeBehindPrefix,
   EditorState.transactionFilter.of(transaction => {
     const specs = complete(transaction);

@@ -126,6 +126,16 @@ test('keys work after someone else has replaced the text around the selection', 
   expect(page.text()).toBe('a xy\ne');
 });
 
+test('leaving the editor finishes a shortcut', async () => {
+  const page = open('‸');
+  await type('*a*');
+  editor.view.contentDOM.blur();
+  await Promise.resolve();
+  editor.focus();
+  await type('b');
+  expect(page.text()).toBe('*a*b');
+});
+
 test('pasted Markdown is stored unchanged', async () => {
   const page = open('‸');
   const markdown = '3. a*b*c\n3. **d\n   e**\n\n[f]: g\n\nH\n---\n\n    - i';

@@ -1,6 +1,7 @@
 /** What the editor remembers from one key to the next. */
 import { syntaxTree } from '@codemirror/language';
 import { StateEffect, StateField, Transaction, type EditorState } from '@codemirror/state';
+import { ViewPlugin } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
 import type { Styles } from './roles.ts';
@@ -33,6 +34,17 @@ export const typing = StateField.define<Typing | undefined>({
       ? undefined
       : { ...before, from: Math.min(head, changes.mapPos(before.from, 1)), to: head };
   },
+});
+
+/** Leaving the editor finishes a shortcut. CodeMirror's own handlers do not hear of a cell's field. */
+export const endTypingOnLeave = ViewPlugin.define(view => {
+  const left = (): void =>
+    queueMicrotask(() => {
+      if (view.state.field(typing, false) && !view.dom.contains(view.root.activeElement))
+        view.dispatch({ effects: setTyping.of(undefined) });
+    });
+  view.dom.addEventListener('focusout', left);
+  return { destroy: () => view.dom.removeEventListener('focusout', left) };
 });
 
 /** The emphasis that the delimiters around this position give. */

@@ -142,8 +142,8 @@ module.exports = {
     ),
     mayImport(
       'consistency',
-      [src('sim/histories', 'sim/schedulers')],
-      'The entry point for checkers and schedulers, which need no simulator.',
+      [src('base')],
+      'Checkers and schedulers ship as a library, so they need no simulator.',
     ),
     mayImport(
       'sync',
@@ -256,6 +256,7 @@ module.exports = {
           'crdt',
           'membership',
           'consensus',
+          'consistency',
           'replication',
           'blobs',
           'sync',
@@ -442,7 +443,7 @@ module.exports = {
         src('base', 'clocks', 'crdt', 'membership', 'consensus', 'sync', 'net', 'storage', 'replica', 'sim'),
         // What the app does for bookings, and what it tells people: the Lab has no words of its own for that.
         src('experiment', 'bookings'),
-        src('replication', 'gossip'),
+        src('replication', 'gossip', 'consistency'),
         '^src/(ui/pill-words|loom/timeline)\\.ts$',
       ],
       'The Lab runs the production code on the simulator.',

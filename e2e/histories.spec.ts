@@ -2,8 +2,8 @@
  * What five real tabs asked and were told, while the network was cut and the leader killed, checked
  * as a history.
  */
-import { check } from '../src/sim/histories/check.ts';
-import { casModel } from '../src/sim/histories/models/compare-and-set.ts';
+import { check } from '../src/consistency/linearizability/check.ts';
+import { casModel } from '../src/consistency/linearizability/models/compare-and-set.ts';
 import { bookers, errorsOf, five, sidesOf, split } from './booking.ts';
 import { historyOf, stop, toldTo, work } from './recorded.ts';
 import { expect, test } from './test.ts';

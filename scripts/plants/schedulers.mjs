@@ -3,7 +3,7 @@ const plant = (name, says, file, ...edits) => ({
   name,
   area: 'scheduler',
   says,
-  file: `src/sim/schedulers/${file}`,
+  file: `src/consistency/schedulers/${file}`,
   edits,
 });
 

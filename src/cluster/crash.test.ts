@@ -11,8 +11,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { createSignalingServer } from '../../signaling-server/server.ts';
 import { encodeLinkFragment } from '../base/space-keys.ts';
-import { check } from '../sim/histories/check.ts';
-import { registerModel } from '../sim/histories/models/register.ts';
+import { check } from '../consistency/linearizability/check.ts';
+import { registerModel } from '../consistency/linearizability/models/register.ts';
 import type { Command, Reply } from './member.testing.ts';
 import { protocolNames, type ProtocolName } from './node.ts';
 

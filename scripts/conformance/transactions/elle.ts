@@ -10,14 +10,14 @@ import {
   violations,
   type LevelRule,
   type TransactionVerdict,
-} from '../../../src/sim/histories/transactions/check.ts';
+} from '../../../src/consistency/transactions/check.ts';
 import {
   orders,
   type AnomalyType,
   type Order,
   type RecordedTransaction,
-} from '../../../src/sim/histories/transactions/history.ts';
-import { assumptions, type VersionKnowledge } from '../../../src/sim/histories/transactions/registers.ts';
+} from '../../../src/consistency/transactions/history.ts';
+import { assumptions, type VersionKnowledge } from '../../../src/consistency/transactions/registers.ts';
 import { asTransactions, readCalls } from './events.ts';
 import { readJson, readVerdictOf, type Judged } from './files.ts';
 

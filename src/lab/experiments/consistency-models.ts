@@ -93,7 +93,7 @@ export const story: Story = {
     paper: 'Biswas and Enea, *On the Complexity of Checking Transactional Consistency*, 2019.',
     usedIn:
       'Documents are causal. space.store is strict serializable, and its session tokens give the four guarantees.',
-    source: 'src/sim/histories/transactions/axioms.ts',
+    source: 'src/consistency/transactions/axioms.ts',
   },
   tries: Object.values<Separation>(separations).map(separation => ({
     title: separation.title,

@@ -9,12 +9,8 @@ import type { Block } from '../../experiment/picture.ts';
 import { headPrefix } from '../../replica/store/keys.ts';
 import { SingleNode } from '../../replica/store/single-node.ts';
 import { StoreTransaction } from '../../replica/store/transaction.ts';
-import { checkTransactions, violations } from '../../sim/histories/transactions/check.ts';
-import type {
-  Anomaly,
-  MicroOperation,
-  RecordedTransaction,
-} from '../../sim/histories/transactions/history.ts';
+import { checkTransactions, violations } from '../../consistency/transactions/check.ts';
+import type { Anomaly, MicroOperation, RecordedTransaction } from '../../consistency/transactions/history.ts';
 import { choiceSetting, type Host, type Process, type Protocol, type Reply } from '../world/protocol.ts';
 
 type Message =

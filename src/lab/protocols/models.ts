@@ -3,8 +3,8 @@
  * The checker of consistency levels judges it against every model of the map.
  */
 import type { Block } from '../../experiment/picture.ts';
-import { checkLevel, type LevelVerdict } from '../../sim/histories/transactions/axioms.ts';
-import type { MicroOperation, RecordedTransaction } from '../../sim/histories/transactions/history.ts';
+import { checkLevel, type LevelVerdict } from '../../consistency/transactions/axioms.ts';
+import type { MicroOperation, RecordedTransaction } from '../../consistency/transactions/history.ts';
 import { models, separations, type Model, type Separation } from '../experiments/model-map.ts';
 import type { Host, Process, Protocol, Reply } from '../world/protocol.ts';
 

@@ -1,8 +1,12 @@
 /** The invariant that a history of reads, writes and compare-and-sets is linearizable. */
 import { must } from '../checker.ts';
-import { check } from '../histories/check.ts';
-import { casModel, type CasInput, type CasOutput } from '../histories/models/compare-and-set.ts';
-import type { History } from '../histories/operation.ts';
+import { check } from '../../consistency/linearizability/check.ts';
+import {
+  casModel,
+  type CasInput,
+  type CasOutput,
+} from '../../consistency/linearizability/models/compare-and-set.ts';
+import type { History } from '../../consistency/linearizability/operation.ts';
 
 const budget = 1 << 20;
 

@@ -6,7 +6,7 @@
  * an outgoing read-write dependency on concurrent ones (Fekete et al. 2005). SSI refuses the commit
  * that would complete a pivot, without checking whether the cycle closes.
  */
-import { entryOf } from '../histories/transactions/history.ts';
+import { entryOf } from '../transactions/history.ts';
 import type { Scheduled, Scheduler } from './scheduler.ts';
 
 interface Transaction {

@@ -3,7 +3,7 @@
  * one, and all are held to the end. Conflicts wait instead of aborting, so they can deadlock; the
  * transaction whose request closes a cycle in the waits-for graph is aborted.
  */
-import { entryOf } from '../histories/transactions/history.ts';
+import { entryOf } from '../transactions/history.ts';
 import type { Scheduled, Scheduler } from './scheduler.ts';
 
 type Mode = 'shared' | 'exclusive';

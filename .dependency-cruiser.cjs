@@ -131,9 +131,10 @@ module.exports = {
       [
         src('base', 'clocks', 'consensus', 'replication'),
         '^src/(crdt/value|sync/crypto|net/webrtc/ed25519|space/(space|runtime/platform))\\.ts$',
-        '/record-store\\.ts$',
+        '/member-storage\\.ts$',
+        '^src/storage/crc32c\\.ts$',
       ],
-      'The host runs the cores on a space that it is handed, and has storage of its own.',
+      'The host runs the cores on a space that it is handed, and stores them as a space does.',
     ),
     mayImport(
       'gossip',

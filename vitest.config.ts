@@ -35,6 +35,7 @@ const IN_BROWSER = [
  * heap again and again.
  */
 const COUNTING = [
+  'src/cluster/costs.test.ts',
   'src/crdt/document/causal-order.test.ts',
   'src/crdt/testing/hostile-{bytes,costs,memory}.test.ts',
   'src/crdt/tree/link-cut.test.ts',

@@ -322,7 +322,7 @@ describe('its libraries', () => {
     expect(complaints).toEqual(examples.map(() => []));
   });
 
-  test.each(['cluster', 'true-time'])(
+  test.each(['cluster', 'true-time', 'lost-disk'])(
     'examples/%s.ts says what it says there, and ends',
     { tags: 'rest' },
     async name => {

@@ -1,7 +1,8 @@
 /** What programs see of a cluster. The manual is docs/cluster.md. */
 import type { TimeInterval } from '../clocks/interval-clock.ts';
-import type { Value } from '../crdt/value.ts';
+import type { Storable, Value } from '../crdt/value.ts';
 import type { Quorum } from '../replication/quorum/config.ts';
+import type { ClusterFailure } from './failure.ts';
 
 export interface CallOptions {
   /** Ends the wait. Without one, a call gives up after ten times `timeoutMs`. */
@@ -10,16 +11,16 @@ export interface CallOptions {
 
 /** A key has 1 to 256 bytes, and a value at most 16,000. Calls reject with `ClusterFailure`. */
 export interface KeyValueStore {
-  put(key: string, value: Value, options?: CallOptions): Promise<void>;
+  put<T>(key: string, value: Storable<T>, options?: CallOptions): Promise<void>;
   get(key: string, options?: CallOptions): Promise<Value | undefined>;
 }
 
 export interface ConsensusStore extends KeyValueStore {
   /** Writes if the key holds `expected`, or nothing for `undefined`. Resolves with whether it did. */
-  compareAndSet(
+  compareAndSet<Expected, T>(
     key: string,
-    expected: Value | undefined,
-    value: Value,
+    expected: Storable<Expected> | undefined,
+    value: Storable<T>,
     options?: CallOptions,
   ): Promise<boolean>;
 }
@@ -32,7 +33,10 @@ export interface SiblingStore extends KeyValueStore {
 
 export interface CommitStore extends KeyValueStore {
   /** Writes all keys on all members, or none. With `clockErrorMs`, resolves with the commit timestamp. */
-  putAll(entries: Readonly<Record<string, Value>>, options?: CallOptions): Promise<number | undefined>;
+  putAll<T extends object>(
+    entries: Readonly<Record<string, Value>> | (T & Storable<T>),
+    options?: CallOptions,
+  ): Promise<number | undefined>;
   /** The value as of a timestamp. Waits until that has certainly passed. Needs `clockErrorMs`. */
   getAt(key: string, timestampMs: number, options?: CallOptions): Promise<Value | undefined>;
   /** TrueTime: an interval that contains the present. Needs `clockErrorMs`. */
@@ -56,14 +60,38 @@ export interface Stores {
 }
 export type ProtocolName = keyof Stores;
 
-export type Cluster<Protocol extends ProtocolName = ProtocolName> = Stores[Protocol] & {
+/** `peer`: the protocol has no lasting roles. `recovering`: a replica that does not serve at present. */
+export type Role =
+  | 'leader'
+  | 'follower'
+  | 'primary'
+  | 'backup'
+  | 'head'
+  | 'middle'
+  | 'tail'
+  | 'peer'
+  | 'recovering'
+  | 'stopped';
+
+/** What a member of any protocol has. */
+export interface Member {
+  /** Sorted. Has every key whose write was acknowledged before the call, except under `async`. */
+  keys(options?: CallOptions & { readonly prefix?: string }): Promise<string[]>;
+  /** What this member holds, without asking another. It can be stale or incomplete. */
+  localCopy(): Map<string, Value>;
+  /** What this member takes itself for. One that is cut off can be wrong. */
+  role(): Role;
   /** The members that were heard within two `timeoutMs`, and this one. */
   reachable(): number[];
-  /** Stops this member and releases its storage. Closing the space does that too. */
+  /** Stops this member and releases its storage and memory. Closing the space does that too. */
   close(): Promise<void>;
-};
+}
+
+export type Cluster<Protocol extends ProtocolName = ProtocolName> = Stores[Protocol] & Member;
 
 export type ClusterEvent =
+  /** This member has stopped by itself, as when its disk is full. */
+  | { readonly type: 'stopped'; readonly member: number; readonly failure: ClusterFailure }
   /** `member` sent something that no correct member sends, or signed two conflicting votes. */
   | { readonly type: 'refused'; readonly member: number; readonly reason: string }
   /** `member` has other settings, or counts another device or disk as a member. It is ignored. */
@@ -73,7 +101,7 @@ export type ClusterEvent =
   /** Three-phase commit: `member` has committed what was aborted here. */
   | { readonly type: 'split'; readonly member: number };
 
-/** All but `member`, `onEvent` and `signal` must be equal on all members, and never change. */
+/** All but `member`, `onEvent` and `signal` must be equal at founding. Only `timeoutMs` can change later. */
 export interface ClusterOptions<Protocol extends ProtocolName = ProtocolName> {
   /** 1 to 64 of a-z, 0-9 and hyphens. A space can have several clusters. */
   readonly name: string;

@@ -1,7 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { TestNetwork } from '../space/testing.ts';
-import type { RecordStore } from '../storage/record-store.ts';
+import type { MemberStorage } from '../storage/member-storage.ts';
+import { MemoryStore } from '../storage/memory-store.ts';
+import { MemberDisk } from './disk/member-disk.ts';
 import { environmentOf } from './environment.ts';
 import { Host } from './host.ts';
 import { join } from './join.ts';
@@ -14,33 +16,31 @@ afterEach(() => network.close());
 const alone = { name: 'test', protocol: 'raft', size: 1, member: 1, timeoutMs: 200 } as const;
 const patient = { signal: new AbortController().signal };
 
-function memoryStore(rows = new Map<string, unknown>()): RecordStore {
-  return {
-    initial: structuredClone(rows),
-    write(key, value, deleted = []) {
-      rows.set(key, structuredClone(value));
-      for (const old of deleted) rows.delete(old);
-      return Promise.resolve();
-    },
-    close: () => Promise.resolve(),
-  };
+function memoryStore(store = new MemoryStore()): MemberStorage {
+  const done = () => Promise.resolve();
+  return { location: 'memory', store, legacy: { read: () => Promise.resolve([]), clear: done }, close: done };
 }
+const memoryDisk = () => MemberDisk.open(memoryStore());
 
 test.each(protocolNames)(
   '%s restarts from a checkpoint and the records after it',
   { tags: 'rest' },
   async protocol => {
-    const [environment, rows] = [environmentOf(await network.open('ana')), new Map<string, unknown>()];
+    const environment = environmentOf(await network.open('ana'));
+    const rows = new MemoryStore();
+    const padding = 'x'.repeat(200);
     const timeoutMs = ['raft', 'multi-paxos', 'zab'].includes(protocol) ? 200 : 5000;
     const open = () =>
       join(environment, { ...alone, protocol, timeoutMs }, () => Promise.resolve(memoryStore(rows)));
     const first = await open();
-    for (let n = 0; n < 270; n++) await first.put(`key ${n}`, { n }, patient);
+    for (let n = 0; n < 270; n++) await first.put(`key ${n}`, { n, padding }, patient);
     await first.close();
-    expect([...rows.values()].some(row => 'saved' in (row as object))).toBe(true);
+    expect((await rows.load()).agreement.some(({ value }) => Buffer.from(value).includes('saved'))).toBe(
+      true,
+    );
     await expect(first.get('key 0')).rejects.toMatchObject({ reason: 'closed' });
     const second = await open();
-    for (const n of [0, 269]) expect(await second.get(`key ${n}`, patient)).toEqual({ n });
+    for (const n of [0, 269]) expect(await second.get(`key ${n}`, patient)).toEqual({ n, padding });
   },
 );
 
@@ -86,12 +86,12 @@ test('a signature counts only in its space, cluster and protocol', async () => {
     ...environmentOf(await network.open('ana')),
     randomBytes: (n: number) => new Uint8Array(n),
   };
-  const own = new Host(environment, alone, memoryStore());
+  const own = new Host(environment, alone, await memoryDisk());
   const hosts = [
     own,
-    new Host({ ...environment, spaceId: 'other' }, alone, memoryStore()),
-    new Host(environment, { ...alone, name: 'other' }, memoryStore()),
-    new Host(environment, { ...alone, protocol: 'pbft' }, memoryStore()),
+    new Host({ ...environment, spaceId: 'other' }, alone, await memoryDisk()),
+    new Host(environment, { ...alone, name: 'other' }, await memoryDisk()),
+    new Host(environment, { ...alone, protocol: 'pbft' }, await memoryDisk()),
   ];
   for (const host of hosts) await host.join().finally(() => host.close());
   const bytes = Uint8Array.of(1);
@@ -101,11 +101,16 @@ test('a signature counts only in its space, cluster and protocol', async () => {
 
 test('a member whose disk fails acknowledges nothing, and stops', async () => {
   const store = memoryStore();
-  const cluster = await join(environmentOf(await network.open('ana')), alone, () => Promise.resolve(store));
+  const onEvent = vi.fn();
+  const cluster = await join(environmentOf(await network.open('ana')), { ...alone, onEvent }, () =>
+    Promise.resolve(store),
+  );
   await cluster.put('seat', 1, patient);
-  vi.spyOn(store, 'write').mockRejectedValue(new Error('no space left'));
+  vi.spyOn(store.store, 'commit').mockResolvedValue({ ok: false, reason: 'full' });
   await expect(cluster.put('seat', 2)).rejects.toMatchObject({ reason: 'in-doubt' });
   await expect(cluster.get('seat')).rejects.toMatchObject({ reason: 'disk' });
+  await expect(cluster.get('seat')).rejects.toThrow('the disk is full');
+  expect(onEvent.mock.calls).toMatchObject([[{ type: 'stopped', failure: { reason: 'disk' } }]]);
 });
 
 test(
@@ -150,6 +155,9 @@ test('bad options, keys and values are refused by name, and a signal ends the wa
 });
 
 // scripts/package.test.ts runs them.
-test.each(['cluster.ts', 'true-time.ts'])('the manual shows examples/%s as it is', async name => {
-  expect(await readFile('docs/cluster.md', 'utf8')).toContain(await readFile(`examples/${name}`, 'utf8'));
-});
+test.each(['cluster.ts', 'true-time.ts', 'lost-disk.ts'])(
+  'the manual shows examples/%s as it is',
+  async name => {
+    expect(await readFile('docs/cluster.md', 'utf8')).toContain(await readFile(`examples/${name}`, 'utf8'));
+  },
+);

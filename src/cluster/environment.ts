@@ -17,7 +17,8 @@ export interface Environment extends System {
     header: Uint8Array,
     notify: (bytes: Uint8Array, from: ReplicaId, deviceKey: Uint8Array) => void,
   ): () => void;
-  onClose(close: () => Promise<void>): void;
+  /** Returns a function that unregisters `close`. */
+  onClose(close: () => Promise<void>): () => void;
 }
 
 export function environmentOf({ runtime }: Space): Environment {
@@ -40,6 +41,9 @@ export function environmentOf({ runtime }: Space): Environment {
         const deviceKey = peer && runtime.replica.keyOf(peer);
         if (peer && deviceKey) notify(event.bytes.subarray(header.length), peer, deviceKey);
       }),
-    onClose: close => void runtime.use({ close }),
+    onClose(close) {
+      const service = runtime.use({ close });
+      return () => runtime.remove(service);
+    },
   };
 }

@@ -6,29 +6,35 @@ import { concatBytes, fromHex, toHex, utf8 } from '../base/bytes.ts';
 import type { ReplicaId } from '../base/ids.ts';
 import type { Claim } from '../consensus/bft/outside.ts';
 import { Ed25519Verifier } from '../net/webrtc/ed25519.ts';
-import type { RecordStore } from '../storage/record-store.ts';
-import type { CallOptions, ClusterEvent, ClusterOptions } from './api.ts';
+import type { CallOptions, ClusterEvent } from './api.ts';
+import { CallQueue } from './call-queue.ts';
+import type { MemberDisk } from './disk/member-disk.ts';
+import { RowCodec } from './disk/row-codec.ts';
 import type { Environment } from './environment.ts';
 import { ClusterFailure } from './failure.ts';
-import { hashOf, Roster, type StoredRoster } from './roster.ts';
+import { Roster, type StoredRoster } from './roster.ts';
+import { foundingTimeoutOf, hashSettings, type Settings } from './settings.ts';
 import { decodePacket, encodePacket, headerOf, memberAt, nonceBytes } from './wire.ts';
 
-export type Settings = ClusterOptions & { readonly timeoutMs: number };
 type Receiver = (from: number, bytes: Uint8Array) => void;
 
 const signatureLabel = utf8('peerloom/cluster/v1');
 const helloEveryMs = 1000;
+const timeoutsPerCall = 10;
 
 export class Host {
   readonly environment: Environment;
   readonly settings: Settings;
-  readonly store: RecordStore;
+  /** Unlike `settings.timeoutMs`, it is the same on all members and in all runs. */
+  readonly foundingTimeoutMs: number;
+  readonly disk: MemberDisk;
   /** 1 to `size`. */
   readonly members: readonly number[];
   readonly #header: Uint8Array;
   readonly #verifier = new Ed25519Verifier();
   #keys: readonly Uint8Array[] | undefined;
   readonly #roster: Roster;
+  readonly #queue: CallQueue;
   readonly #routes = new Map<number, { readonly peer: ReplicaId; readonly heardMs: number }>();
   readonly #receivers = new Map<number, Receiver>();
   readonly #mismatched = new Set<number>();
@@ -37,47 +43,34 @@ export class Host {
   #failure: ClusterFailure | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor(environment: Environment, settings: Settings, store: RecordStore) {
-    const { name, protocol, size, member, timeoutMs, quorum, clockErrorMs } = settings;
+  constructor(environment: Environment, settings: Settings, disk: MemberDisk) {
+    const { name, size, member, timeoutMs } = settings;
     this.environment = environment;
     this.settings = settings;
-    this.store = store;
+    this.disk = disk;
     this.#header = headerOf(name);
+    this.#queue = new CallQueue(environment.clock);
     this.members = Array.from({ length: size }, (_, at) => at + 1);
-    const fresh: StoredRoster = {
-      settings: hashOf([
-        environment.spaceId,
-        name,
-        protocol,
-        size,
-        timeoutMs,
-        quorum?.n,
-        quorum?.r,
-        quorum?.w,
-        clockErrorMs,
-      ]),
-      own: { deviceKey: toHex(environment.deviceKey), nonce: toHex(environment.randomBytes(nonceBytes)) },
-    };
-    const stored = (store.initial.get('roster') as StoredRoster | undefined) ?? fresh;
+    const deviceKey = toHex(environment.deviceKey);
+    const [found] = new RowCodec().decode([...disk.take('roster').values()]) as StoredRoster[];
+    const own = found?.own ?? { deviceKey, nonce: toHex(environment.randomBytes(nonceBytes)) };
     // Until it has a roster a member has promised nothing, and may correct its settings.
-    this.#roster = new Roster(
-      member,
-      size,
-      stored.members ? stored : { ...stored, settings: fresh.settings },
-    );
-    if (this.#roster.stored.settings !== fresh.settings || stored.own.deviceKey !== fresh.own.deviceKey)
+    const stored = found?.members ? found : { own, settings: hashSettings(environment.spaceId, settings) };
+    const foundingTimeoutMs = foundingTimeoutOf(stored, environment.spaceId, settings);
+    this.foundingTimeoutMs = foundingTimeoutMs ?? timeoutMs;
+    this.#roster = new Roster(member, size, { ...stored, timeoutMs: this.foundingTimeoutMs });
+    if (foundingTimeoutMs === undefined || own.deviceKey !== deviceKey)
       this.#failure = new ClusterFailure('mismatch');
   }
 
   /** Resolves once the cluster is founded: at once, if that was in an earlier run. */
   async join(): Promise<void> {
-    const [roster, { signal }] = [this.#roster, this.settings];
+    const roster = this.#roster;
+    const { signal, timeoutMs } = this.settings;
     const greet = (): void => this.environment.send(encodePacket(this.#header, roster.hello));
     const persist = async (stored: StoredRoster): Promise<void> => {
       this.checkOpen();
-      await this.store.write('roster', stored).catch((cause: unknown) => {
-        throw new ClusterFailure('disk', cause);
-      });
+      await this.disk.write(new Map([['roster', new RowCodec().encode(stored)]]));
       this.checkOpen();
       roster.persisted(stored);
       greet();
@@ -87,6 +80,7 @@ export class Host {
       this.environment.listen(this.#header, (...packet) => this.guard(() => this.#receive(...packet))),
     );
     this.every(helloEveryMs, greet);
+    this.every(timeoutMs / 4, () => this.#queue.expire(timeoutsPerCall * timeoutMs));
     while (!roster.stored.isFounded) await persist(await this.until(() => roster.next(), signal));
   }
 
@@ -185,9 +179,18 @@ export class Host {
     this.after(ms, () => this.every(ms, step));
   }
 
-  /** The signal that bounds one call of the program. */
+  /** Queues one call of the program. Calls that name the same key run one after another. */
+  call<T>(
+    options: CallOptions | undefined,
+    work: (signal: AbortSignal) => Promise<T>,
+    keys: readonly string[] = [],
+  ): Promise<T> {
+    this.checkOpen(options?.signal);
+    return this.#queue.add(work, options?.signal, keys);
+  }
+  /** The signal that bounds a call that asks no core, and so needs no place in the queue. */
   deadline({ signal }: CallOptions = {}): AbortSignal {
-    return signal ?? AbortSignal.timeout(10 * this.settings.timeoutMs);
+    return signal ?? AbortSignal.timeout(timeoutsPerCall * this.settings.timeoutMs);
   }
   checkOpen(signal?: AbortSignal): void {
     if (this.#failure) throw this.#failure;
@@ -211,10 +214,20 @@ export class Host {
     });
   }
 
+  onClose(cleanup: () => void): void {
+    this.#cleanups.add(cleanup);
+  }
+  /** `cause`: why the member stops by itself. */
   close(cause?: unknown): Promise<void> {
-    this.#failure ??= cause instanceof ClusterFailure ? cause : new ClusterFailure('closed', cause);
+    if (this.#failure === undefined) {
+      this.#failure = cause instanceof ClusterFailure ? cause : new ClusterFailure('closed', cause);
+      if (cause !== undefined && this.#roster.stored.isFounded)
+        this.emit({ type: 'stopped', member: this.settings.member, failure: this.#failure });
+    }
+    this.#queue.close(this.#failure);
     for (const end of [...this.#cleanups, ...this.#waiters]) end();
     this.#cleanups.clear();
-    return (this.#closing ??= this.store.close());
+    this.#receivers.clear();
+    return (this.#closing ??= this.disk.close());
   }
 }

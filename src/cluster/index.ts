@@ -1,6 +1,6 @@
 /** The library `peerloom/cluster` in a browser. Begin with docs/cluster.md. */
 import type { Space } from '../space/space.ts';
-import { openRecordStore } from '../storage/indexeddb/record-store.ts';
+import { openMemberStorage } from '../storage/indexeddb/member-storage.ts';
 import type { Cluster, ClusterOptions, ProtocolName } from './api.ts';
 import { environmentOf } from './environment.ts';
 import { join } from './join.ts';
@@ -15,5 +15,5 @@ export async function joinCluster<Protocol extends ProtocolName>(
   space: Space,
   options: ClusterOptions<Protocol>,
 ): Promise<Cluster<Protocol>> {
-  return join(environmentOf(space), options, name => openRecordStore(`peerloom-cluster-${name}`));
+  return join(environmentOf(space), options, name => openMemberStorage(`peerloom-cluster-${name}`));
 }

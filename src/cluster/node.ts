@@ -1,6 +1,6 @@
 /** The library `peerloom/cluster` in Node. Begin with docs/cluster.md. */
 import type { Space } from '../space/space.ts';
-import { openRecordStore } from '../space/process/record-store.ts';
+import { openMemberStorage } from '../space/process/member-storage.ts';
 import type { Cluster, ClusterOptions, ProtocolName } from './api.ts';
 import { environmentOf } from './environment.ts';
 import { join } from './join.ts';
@@ -18,5 +18,5 @@ export async function joinCluster<Protocol extends ProtocolName>(
   const environment = environmentOf(space);
   const { dataDir } = environment;
   if (dataDir === undefined) throw new TypeError('joinCluster() needs a space that was opened in a folder');
-  return join(environment, options, name => openRecordStore(dataDir, name));
+  return join(environment, options, name => openMemberStorage(dataDir, name));
 }

@@ -16,6 +16,8 @@ export interface Identity {
 }
 export interface StoredRoster {
   readonly settings: string;
+  /** At founding, as hashed in `settings`. Version 1.0 did not store it. */
+  readonly timeoutMs?: number;
   readonly own: Identity;
   /** Member 1 first. */
   readonly members?: readonly Identity[];

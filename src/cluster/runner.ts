@@ -76,7 +76,7 @@ export class Runner<E extends { readonly type: string }, Outcome = OutcomeOf<E>>
     const { request, effects } = begin(++this.#requests);
     if (request !== undefined) this.#calls.set(request, undefined);
     this.#host.guard(() => this.run(effects));
-    if (request === undefined) throw new ClusterFailure('unavailable');
+    if (request === undefined) throw new ClusterFailure('queue-full');
     try {
       return (await this.#host.until(() => this.#calls.get(request), signal)).outcome;
     } catch (error) {

@@ -16,9 +16,9 @@ export function checkedKey(key: unknown): string {
   return key;
 }
 
-export function encodeValue(value: Value): Uint8Array {
+export function encodeValue(value: unknown): Uint8Array {
   const writer = new Writer();
-  writeValue(writer, value);
+  writeValue(writer, value as Value);
   const bytes = writer.finish();
   if (bytes.length > valueBytesMax)
     throw new RangeError(`a value has at most ${valueBytesMax} bytes; got ${bytes.length}`);
@@ -29,4 +29,17 @@ export function encodeValue(value: Value): Uint8Array {
 export function decodeValue(bytes: Uint8Array): Value {
   const decoded = decode(bytes.slice(), reader => readValue(reader));
   return decoded.ok ? decoded.value : bytes.slice();
+}
+
+/** The keys of `records` that have a value, with it. */
+export function valuesOf<T>(
+  records: Iterable<readonly [string, T]>,
+  valueOf: (record: T) => Uint8Array | undefined,
+): Map<string, Uint8Array> {
+  const values = new Map<string, Uint8Array>();
+  for (const [key, record] of records) {
+    const value = valueOf(record);
+    if (value) values.set(key, value);
+  }
+  return values;
 }

@@ -15,12 +15,13 @@ import {
 } from '../../consensus/commit/journal.ts';
 import type { TransactionId } from '../../consensus/commit/messages.ts';
 import { keyBytesMax } from '../../replication/wire.ts';
-import type { CommitStore } from '../api.ts';
+import type { CallOptions, CommitStore } from '../api.ts';
+import { Journal } from '../disk/journal.ts';
 import { ClusterFailure } from '../failure.ts';
+import type { Running } from '../handle.ts';
 import type { Host } from '../host.ts';
-import { Journal } from '../journal.ts';
 import { Runner } from '../runner.ts';
-import { checkedKey, decodeValue, encodeValue } from '../values.ts';
+import { checkedKey, decodeValue, encodeValue, valuesOf } from '../values.ts';
 import { addressOf, memberAt } from '../wire.ts';
 import { startTrueTime } from './true-time.ts';
 
@@ -42,10 +43,10 @@ class CommitCore extends AtomicCommit {
   }
 }
 
-export function commitStore(host: Host, phases: 2 | 3): CommitStore {
+export function commitStore(host: Host, phases: 2 | 3): Running<CommitStore> {
   const [{ member, timeoutMs, clockErrorMs }, { clock }] = [host.settings, host.environment];
   const trueTime = clockErrorMs === undefined ? undefined : startTrueTime(host, clockErrorMs);
-  const data = new Journal<Versions, Version, Versions>(host.store, 'data', {
+  const data = new Journal<Versions, Version, Versions>(host.disk, 'data', {
     restore: saved => new Map(saved),
     apply(versions, version) {
       const before = versions.get(version.key) ?? [];
@@ -57,7 +58,7 @@ export function commitStore(host: Host, phases: 2 | 3): CommitStore {
   });
 
   function start(name: string, id: number) {
-    const journal = new Journal<Records, CommitChange, Records>(host.store, name, {
+    const journal = new Journal<Records, CommitChange, Records>(host.disk, name, {
       restore: saved => new Map(saved),
       apply: changeCommits,
       save: records => records,
@@ -116,19 +117,23 @@ export function commitStore(host: Host, phases: 2 | 3): CommitStore {
     if (trueTime === undefined) throw new TypeError(`${method}() needs the option clockErrorMs`);
     return trueTime;
   }
-  const putAll: CommitStore['putAll'] = async (entries, options) => {
+  const putAll = async (entries: object, options?: CallOptions) => {
+    if (Object.prototype.toString.call(entries) !== '[object Object]')
+      throw new TypeError('putAll() takes a plain object of keys and values');
     const writer = new Writer();
     for (const [key, value] of Object.entries(entries))
       writer.varString(checkedKey(key)).varBytes(encodeValue(value));
     const payload = writer.finish();
-    const { outcome, timestampMs } = await coordinator.runner.call('write', host.deadline(options), () => {
-      const { id, effects } = coordinator.core.begin(new Map(host.members.map(to => [to, payload])));
-      return { request: id, effects };
-    });
+    const commit = (signal: AbortSignal) =>
+      coordinator.runner.call('write', signal, () => {
+        const { id, effects } = coordinator.core.begin(new Map(host.members.map(to => [to, payload])));
+        return { request: id, effects };
+      });
+    const { outcome, timestampMs } = await host.call(options, commit, Object.keys(entries));
     if (outcome === 'abort') throw new ClusterFailure('aborted');
     return timestampMs;
   };
-  return {
+  const store: CommitStore = {
     putAll,
     async put(key, value, options) {
       await putAll({ [checkedKey(key)]: value }, options);
@@ -149,6 +154,15 @@ export function commitStore(host: Host, phases: 2 | 3): CommitStore {
       return version && decodeValue(version.value);
     },
     now: () => clockOf('now').now(),
+  };
+  return {
+    store,
+    role: () => 'peer',
+    keys(_prefix, signal) {
+      const holders = [...locks.keys()];
+      return host.until(() => !holders.some(id => locks.has(id)) && [...data.state.keys()], signal);
+    },
+    localCopy: () => valuesOf(data.state, versions => versions.at(-1)?.value),
   };
 }
 

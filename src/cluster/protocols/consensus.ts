@@ -1,9 +1,11 @@
 /** The protocols that decide: five that order a log, and CASPaxos. */
+import { assert } from '../../base/assert.ts';
 import { equalBytes } from '../../base/bytes.ts';
 import { BftDriver } from '../../consensus/bft/driver.ts';
 import type { Signing } from '../../consensus/bft/outside.ts';
 import type { RegisterAsk } from '../../consensus/caspaxos/asking.ts';
-import { Registers } from '../../consensus/caspaxos/registers.ts';
+import { decodeRegister } from '../../consensus/caspaxos/register-state.ts';
+import { Registers, registersMax } from '../../consensus/caspaxos/registers.ts';
 import {
   MemoryRegisters,
   type RegisterChange,
@@ -13,12 +15,14 @@ import type { EngineDriver, EngineKind } from '../../consensus/driver/driver.ts'
 import type { EngineDriverEffect } from '../../consensus/driver/effects.ts';
 import type { Engine } from '../../consensus/engine.ts';
 import { compareAndSet, done, put, type Command, type Result } from '../../consensus/machine/commands.ts';
-import type { ConsensusStore } from '../api.ts';
-import { ClusterFailure } from '../failure.ts';
+import type { ConsensusStore, Role } from '../api.ts';
+import { Journal, type StateFormat } from '../disk/journal.ts';
+import { ClusterFailure, diskFailure } from '../failure.ts';
+import type { Running } from '../handle.ts';
 import type { Host } from '../host.ts';
-import { Journal } from '../journal.ts';
 import { Runner } from '../runner.ts';
-import { checkedKey, decodeValue, encodeValue } from '../values.ts';
+import { checkedKey, decodeValue, encodeValue, valuesOf } from '../values.ts';
+import { startKeyListing } from './key-listing.ts';
 
 /** Linearizable registers. An absent key has version 0. */
 interface Versioned {
@@ -28,23 +32,32 @@ interface Versioned {
 
 const electionTicks = 10;
 
-export function replicatedLog<Change, Saved, Disk extends { stored(): Saved }>(
+/** Overwritten values are dropped once they exceed this, and an eighth of the present ones. */
+const historyBytesMax = 256 * 1024;
+
+export type LogDriver<Change> = EngineDriver<Change, Engine<Change>, Signing>;
+
+interface LogProtocol<Change, Saved, Disk, Driver> {
+  readonly kind: EngineKind<Change, Disk, Driver>;
+  readonly format: StateFormat<Disk, Change, Saved>;
+  readonly snapshotEveryEntries: number;
+  readonly roleOf: (core: Driver) => Role;
+}
+
+export function replicatedLog<Change, Saved, Disk, Driver extends LogDriver<Change>>(
   host: Host,
-  kind: EngineKind<Change, Disk, EngineDriver<Change, Engine<Change>, Signing>>,
-  disks: { restored(saved: Saved): Disk },
-): ConsensusStore {
-  const [{ member: id, timeoutMs }, { random, clock }] = [host.settings, host.environment];
-  const journal = new Journal<Disk, Change, Saved>(host.store, 'log', {
-    restore: saved => (saved ? disks.restored(saved) : kind.founded(host.members)),
-    apply: (disk, change) => kind.write(disk, change),
-    save: disk => disk.stored(),
-  });
+  { kind, format, snapshotEveryEntries, roleOf }: LogProtocol<Change, Saved, Disk, Driver>,
+): Running<ConsensusStore> {
+  const { member: id, timeoutMs } = host.settings;
+  const { random, clock } = host.environment;
+  const journal = new Journal(host.disk, 'log', format);
   const config = {
     id,
     random,
     tickMs: timeoutMs / electionTicks,
     electionTicks,
-    snapshotEveryEntries: 1000,
+    snapshotEveryEntries,
+    amortizesSnapshots: true,
     readsTime: () => false,
   };
   const core = kind.run(config, journal.state, clock.monotonicMs());
@@ -55,7 +68,8 @@ export function replicatedLog<Change, Saved, Disk extends { stored(): Saved }>(
     journal,
     onEffect(effect) {
       if (effect.type === 'readable') runner.answer(-effect.read, { ok: true, result: done });
-      else if (effect.type === 'store-lost') throw new ClusterFailure('disk');
+      else if (effect.type === 'store-lost')
+        throw diskFailure(new Error('entries that it has acknowledged are missing'));
       else if (effect.type === 'voted-twice')
         host.emit({ type: 'refused', member: effect.by, reason: 'voted twice' });
       else if (effect.type === 'sign' && signer)
@@ -69,33 +83,62 @@ export function replicatedLog<Change, Saved, Disk extends { stored(): Saved }>(
     if (!outcome.ok) throw new ClusterFailure(outcome.reason);
     return outcome.result;
   }
-  return storeOn(host, {
+  const catchUp = (signal: AbortSignal) =>
+    runner.call('read', signal, () => {
+      // Reads are numbered apart from requests.
+      const { read, effects } = core.read();
+      return { request: read && -read, effects };
+    });
+  let compaction: Promise<unknown> | undefined;
+  function compactIfDue(): void {
+    const { bytes, revision } = core.machine;
+    if (bytes.history < Math.max(historyBytesMax, bytes.live / 8)) return;
+    // If it fails, the next write tries again.
+    compaction ??= request({ type: 'compact', revision }, host.deadline())
+      .catch(() => undefined)
+      .finally(() => (compaction = undefined));
+  }
+  function localCopy(): Map<string, Uint8Array> {
+    const all = core.machine.range({ from: '' });
+    assert(all.ok, 'the latest revision can be read');
+    return valuesOf(
+      all.items.map(item => [item.key, item] as const),
+      ({ value }) => value,
+    );
+  }
+  const store = storeOn(host, {
     async read(key, signal) {
-      await runner.call('read', signal, () => {
-        // Reads are numbered apart from requests.
-        const { read, effects } = core.read();
-        return { request: read && -read, effects };
-      });
+      await catchUp(signal);
       const found = core.machine.get(key);
       return { version: found?.revision ?? 0, value: found?.value };
     },
     async write(key, value, signal, ifVersion) {
       const command = ifVersion === undefined ? put(key, value) : compareAndSet(key, ifVersion, value);
       let result = await request(command, signal);
-      if (result.type === 'refused') {
+      let mayMakeRoom = true;
+      while (result.type === 'refused' && mayMakeRoom) {
         // Overwritten values take room until they are compacted.
         await request({ type: 'compact', revision: core.machine.revision }, signal);
         result = await request(command, signal);
+        // Other writes may have taken the room.
+        mayMakeRoom = core.machine.bytes.history > 0;
       }
       if (result.type !== 'transacted') throw new ClusterFailure('full');
+      compactIfDue();
       return result.succeeded;
     },
   });
+  return {
+    store,
+    role: () => roleOf(core),
+    keys: (_prefix, signal) => catchUp(signal).then(() => localCopy().keys()),
+    localCopy,
+  };
 }
 
-export function casPaxos(host: Host): ConsensusStore {
+export function casPaxos(host: Host): Running<ConsensusStore> {
   const [{ member: id, timeoutMs }, { random }, { members }] = [host.settings, host.environment, host];
-  const journal = new Journal<MemoryRegisters, RegisterChange, StoredRegisters>(host.store, 'registers', {
+  const journal = new Journal<MemoryRegisters, RegisterChange, StoredRegisters>(host.disk, 'registers', {
     restore: saved => Object.assign(new MemoryRegisters(), saved),
     apply: (disk, change) => disk.change(change),
     save: disk => disk,
@@ -105,7 +148,27 @@ export function casPaxos(host: Host): ConsensusStore {
     journal.state,
   );
   const runner = new Runner(host, { address: id, core, journal });
+  const { registers } = journal.state;
+  /** Keys that were asked for here, and have no stored register yet. */
+  const fresh = new Set<string>();
+  /** The others refuse a register beyond their limit. */
+  function claimRegister(key: string): boolean {
+    for (const one of fresh) if (registers.has(one)) fresh.delete(one);
+    if (members.length === 1 || registers.has(key)) return true;
+    if (registers.size + fresh.size < registersMax) fresh.add(key);
+    return fresh.has(key);
+  }
+  const localCopy = () =>
+    valuesOf(registers, ({ value }) => {
+      const register = value && decodeRegister(value);
+      return register?.ok ? register.value.value : undefined;
+    });
+  const keys = startKeyListing(host, Math.floor(members.length / 2) + 1, () => localCopy().keys());
   async function call(what: RegisterAsk, signal: AbortSignal) {
+    if (!claimRegister(what.key) && ![...(await keys(what.key, signal))].includes(what.key)) {
+      if (what.type === 'write') throw new ClusterFailure('full');
+      return { version: 0, value: undefined, written: false };
+    }
     const outcome = await runner.call(what.type, signal, request => ({
       request,
       effects: core.ask(request, what),
@@ -113,30 +176,38 @@ export function casPaxos(host: Host): ConsensusStore {
     if (!outcome.ok) throw new ClusterFailure(outcome.reason === 'in-doubt' ? 'in-doubt' : 'unavailable');
     return outcome;
   }
-  return storeOn(host, {
+  const store = storeOn(host, {
     read: (key, signal) => call({ type: 'read', key }, signal),
     write: async (key, value, signal, ifVersion) =>
       (await call({ type: 'write', key, value, ...(ifVersion !== undefined && { ifVersion }) }, signal))
         .written,
   });
+  return { store, role: () => 'peer', keys, localCopy };
 }
 
 function storeOn(host: Host, registers: Versioned): ConsensusStore {
   return {
     async put(key, value, options) {
-      await registers.write(checkedKey(key), encodeValue(value), host.deadline(options));
+      checkedKey(key);
+      const bytes = encodeValue(value);
+      await host.call(options, signal => registers.write(key, bytes, signal));
     },
     async get(key, options) {
-      const { value } = await registers.read(checkedKey(key), host.deadline(options));
+      checkedKey(key);
+      const { value } = await host.call(options, signal => registers.read(key, signal));
       return value && decodeValue(value);
     },
-    async compareAndSet(key, expected, value, options) {
-      const [from, to] = [expected === undefined ? undefined : encodeValue(expected), encodeValue(value)];
-      for (const signal = host.deadline(options); ;) {
-        const found = await registers.read(checkedKey(key), signal);
-        if (from && found.value ? !equalBytes(from, found.value) : from !== found.value) return false;
-        if (await registers.write(key, to, signal, found.version)) return true;
+    compareAndSet(key, expected, value, options) {
+      const from = expected === undefined ? undefined : encodeValue(expected);
+      const to = encodeValue(value);
+      async function swap(signal: AbortSignal): Promise<boolean> {
+        for (;;) {
+          const found = await registers.read(key, signal);
+          if (from && found.value ? !equalBytes(from, found.value) : from !== found.value) return false;
+          if (await registers.write(key, to, signal, found.version)) return true;
+        }
       }
+      return host.call(options, swap, [checkedKey(key)]);
     },
   };
 }

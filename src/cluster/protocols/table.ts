@@ -1,4 +1,5 @@
 /** A new protocol is a line here and in `Stores`. */
+import type { EngineKind } from '../../consensus/driver/driver.ts';
 import { multiPaxos } from '../../consensus/multi-paxos/driver.ts';
 import { MemorySlots } from '../../consensus/multi-paxos/slots.ts';
 import { pbft } from '../../consensus/pbft/driver.ts';
@@ -10,27 +11,72 @@ import { tendermint } from '../../consensus/tendermint/driver.ts';
 import { zab } from '../../consensus/zab/driver.ts';
 import { History } from '../../consensus/zab/history.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import type { ProtocolName, Stores } from '../api.ts';
+import type { ConsensusStore, ProtocolName, Stores } from '../api.ts';
+import { decisionFormat } from '../disk/decision-format.ts';
+import type { Running } from '../handle.ts';
 import type { Host } from '../host.ts';
 import { commitStore } from './commit.ts';
-import { casPaxos, replicatedLog } from './consensus.ts';
+import { casPaxos, replicatedLog, type LogDriver } from './consensus.ts';
 import { primaryBackup, quorumStore } from './replication.ts';
 
 const hash = (bytes: Uint8Array): Uint8Array => nobleCrypto.sha256(bytes);
 const signedRequests = { version: 2 } as const;
 
-export const protocols: { readonly [Name in ProtocolName]: (host: Host) => Stores[Name] } = {
-  raft: host => replicatedLog(host, raft, MemoryLogStorage),
-  'multi-paxos': host => replicatedLog(host, multiPaxos(), MemorySlots),
-  zab: host => replicatedLog(host, zab, History),
+/** Members compare the digests of their snapshots, so this is part of the protocol. */
+const byzantineSnapshotEvery = 1000;
+
+function logFormat<Change, Saved, Disk extends { stored(): Saved }>(
+  host: Host,
+  kind: EngineKind<Change, Disk, unknown>,
+  disks: { restored(saved: Saved): Disk },
+  compactedTo: (disk: Disk) => number,
+) {
+  return {
+    restore: (saved: Saved | undefined) => (saved ? disks.restored(saved) : kind.founded(host.members)),
+    apply: (disk: Disk, change: Change) => kind.write(disk, change),
+    save: (disk: Disk) => disk.stored(),
+    compactedTo,
+  };
+}
+
+function withLeader<Change, Saved, Disk extends { stored(): Saved }>(
+  host: Host,
+  kind: EngineKind<Change, Disk, LogDriver<Change>>,
+  disks: { restored(saved: Saved): Disk },
+  snapshotOf: (disk: Disk) => { readonly index: number } | undefined,
+): Running<ConsensusStore> {
+  return replicatedLog(host, {
+    kind,
+    format: logFormat(host, kind, disks, disk => snapshotOf(disk)?.index ?? 0),
+    snapshotEveryEntries: 256,
+    roleOf: core => (core.isLeader ? 'leader' : 'follower'),
+  });
+}
+
+export const protocols: { readonly [Name in ProtocolName]: (host: Host) => Running<Stores[Name]> } = {
+  raft: host => withLeader(host, raft, MemoryLogStorage, log => log.snapshot()),
+  'multi-paxos': host => withLeader(host, multiPaxos(), MemorySlots, slots => slots.snapshot),
+  zab: host => withLeader(host, zab, History, history => history.snapshot),
   caspaxos: casPaxos,
-  tendermint: host =>
-    replicatedLog(
-      host,
-      tendermint(hash, () => host.members, signedRequests),
-      MemoryChain,
-    ),
-  pbft: host => replicatedLog(host, pbft(hash, host.members, signedRequests), PbftLog),
+  tendermint(host) {
+    const kind = tendermint(hash, () => host.members, signedRequests);
+    return replicatedLog(host, {
+      kind,
+      format: decisionFormat(logFormat(host, kind, MemoryChain, chain => chain.snapshot?.height ?? 0)),
+      snapshotEveryEntries: byzantineSnapshotEvery,
+      roleOf: () => 'peer',
+    });
+  },
+  pbft(host) {
+    const kind = pbft(hash, host.members, signedRequests);
+    const stableHeight = (log: PbftLog) => Math.min(log.snapshot?.height ?? 0, log.stable.sequence);
+    return replicatedLog(host, {
+      kind,
+      format: decisionFormat(logFormat(host, kind, PbftLog, stableHeight)),
+      snapshotEveryEntries: byzantineSnapshotEvery,
+      roleOf: core => (core.primary === core.id ? 'primary' : 'backup'),
+    });
+  },
   quorum: quorumStore,
   async: host => primaryBackup(host, 'async'),
   'primary-backup': host => primaryBackup(host, 'sync'),

@@ -41,7 +41,7 @@ const backoffDoublesMax = 6;
 /** Numbers reserved by one write. */
 const reservedAtOnce = 1000;
 /** Registers that others may make us hold. */
-const registersMax = 4096;
+export const registersMax = 4096;
 
 export type RegistersEffect =
   /** One transaction, one at a time; `persisted(token)` comes back when it has reached the disk. */

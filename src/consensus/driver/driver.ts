@@ -47,6 +47,11 @@ export interface EngineDriverConfig {
   /** The member takes a snapshot after it has applied this many entries since the last. */
   readonly snapshotEveryEntries: number;
   /**
+   * A snapshot also waits until those entries are as large as the last one, so that a write costs the
+   * same in a store of any size (Ongaro's thesis, section 5.1.2). Byzantine engines ignore it.
+   */
+  readonly amortizesSnapshots?: boolean;
+  /**
    * Whether anything but leases, reservations and sessions reads the machine's time; by default
    * something may. If not, an idle leader writes an entry every two minutes instead of every ten seconds.
    */
@@ -88,6 +93,8 @@ const advanceIdlyEveryMs = 120_000;
  * a little behind then needs no snapshot.
  */
 const keptShare = 2;
+/** About what a disk takes for an entry beside its data, with the commit that follows it. */
+const entryOverheadBytes = 256;
 
 /**
  * The first byte after the epoch in a message of the engine. Snapshots have frames of their own:
@@ -116,6 +123,8 @@ export class EngineDriver<Change, E extends Engine<Change>, Own = never> {
   /** The machine has been told about the time up to here, by our clock. */
   #toldMs = 0;
   #lastSnapshotIndex: number;
+  /** The size of the last snapshot, less that of the entries applied since. */
+  #unamortizedBytes: number;
   #isLost = false;
   #isFrozen = false;
   /** Stands before each frame. */
@@ -135,6 +144,7 @@ export class EngineDriver<Change, E extends Engine<Change>, Own = never> {
     const { snapshot } = this.engine;
     this.#machine = snapshot === undefined ? new Machine() : restoredMachine(snapshot.index, snapshot.data);
     this.#lastSnapshotIndex = snapshot?.index ?? 0;
+    this.#unamortizedBytes = snapshot?.data.length ?? 0;
     // This start's nonce is above those of all earlier starts, as far as 48 random bits can ensure
     // that.
     const nonce = random.below(counterMax / 2);
@@ -260,6 +270,7 @@ export class EngineDriver<Change, E extends Engine<Change>, Own = never> {
         this.#metrics.count('snapshotsRestored');
         this.#machine = restoredMachine(index, data);
         this.#lastSnapshotIndex = index;
+        this.#unamortizedBytes = data.length;
         this.#requests.onRestored();
       },
       misread: (from, what, reason) => {
@@ -284,6 +295,7 @@ export class EngineDriver<Change, E extends Engine<Change>, Own = never> {
   }
   #apply(index: number, data: Uint8Array, author?: MemberId): void {
     this.#metrics.count('entriesApplied');
+    this.#unamortizedBytes -= data.length + entryOverheadBytes;
     const soon = this.#machine.expiresSoon;
     for (const answered of this.#requests.onApplied(this.#machine.apply(index, data, author))) {
       this.#metrics.count('requests');
@@ -399,12 +411,15 @@ export class EngineDriver<Change, E extends Engine<Change>, Own = never> {
     const { snapshotEveryEntries } = this.#config;
     const wanted = engine.isLeader && engine.wantsSnapshot && index > this.#lastSnapshotIndex;
     if (!wanted && index < this.#lastSnapshotIndex + snapshotEveryEntries) return;
+    if (!wanted && this.#config.amortizesSnapshots && this.#unamortizedBytes > 0) return;
     // An applied entry may not be stored here yet; it soon will be.
     if (!engine.hasStored(index)) return;
     this.#lastSnapshotIndex = index;
     this.#metrics.count('snapshotsTaken');
     const compactTo = Math.max(0, index - Math.floor(snapshotEveryEntries / keptShare));
-    engine.keep(index, this.#machine.snapshot(), compactTo);
+    const data = this.#machine.snapshot();
+    this.#unamortizedBytes = data.length;
+    engine.keep(index, data, compactTo);
   }
   #write(): void {
     if (this.#writing !== undefined || this.#waiting.length === 0) return;

@@ -2,7 +2,7 @@
  * The Store port on LevelDB (classic-level): one database per space, in a separate folder, open in
  * one process.
  *
- * In two cases LevelDB does not do what the port promises. This adapter makes up for them:
+ * In three cases LevelDB does not do what the port promises. This adapter makes up for them:
  *
  * - If a write fails half way (a full disk), anything written after it can be lost at the next
  *   start, because the log's reader no longer finds its beginning (log_writer.cc counts what it
@@ -11,6 +11,8 @@
  * - Damaged files make every opening or reading fail. They are repaired, and what cannot be
  *   repaired is put aside, never deleted: the space then comes back from peers. Records are written
  *   uncompressed, so one damaged byte damages only one record.
+ * - The keys of a consensus log only ascend, so LevelDB seldom merges a deletion with the row that it
+ *   deletes, and the files grow for ever. So those rows are compacted explicitly.
  */
 import { access, mkdir, readdir, rename } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -80,6 +82,9 @@ export class StoreBusy extends Error {
   override readonly name = 'StoreBusy';
 }
 
+/** `reject` is for an owner that cannot get back what a repair drops. */
+type OnDamage = 'repair' | 'reject';
+
 export class LevelStore implements Store, PackReader {
   /** How often the files here could not be read at all, and were put aside. */
   readonly putAside: number;
@@ -92,8 +97,19 @@ export class LevelStore implements Store, PackReader {
   #closed = false;
   /** About how much has been deleted or replaced since opening. */
   #deletedBytes = 0;
+  /** Of agreement rows written since they were compacted. Unknown at first, so the first deletion compacts. */
+  #uncompactedBytes = Infinity;
+  #compactions = 0;
+  readonly #onDamage: OnDamage;
 
-  private constructor(folder: string, database: Database, putAside: number, reach: Reach) {
+  private constructor(
+    folder: string,
+    database: Database,
+    putAside: number,
+    reach: Reach,
+    onDamage: OnDamage,
+  ) {
+    this.#onDamage = onDamage;
     this.#folder = folder;
     this.#database = database;
     this.putAside = putAside;
@@ -103,15 +119,20 @@ export class LevelStore implements Store, PackReader {
   /**
    * Rejects with `StoreBusy` if another process has it, and also if nobody may write on that disk.
    */
-  static async open(folder: string, reach: Reach = nobodyThere): Promise<LevelStore> {
+  static async open(
+    folder: string,
+    reach: Reach = nobodyThere,
+    onDamage: OnDamage = 'repair',
+  ): Promise<LevelStore> {
     await mkdir(dirname(folder), { recursive: true });
     await reach('store.opening');
     const database = await openDatabase(folder).catch((error: unknown) => {
       if (codeOf(error) === 'LEVEL_LOCKED') throw new StoreBusy(folder, { cause: error });
+      if (onDamage === 'reject') throw error;
       return rescued(folder, error);
     });
     await reach('store.opened');
-    return new LevelStore(folder, database, await countAside(folder), reach);
+    return new LevelStore(folder, database, await countAside(folder), reach, onDamage);
   }
 
   async load(): Promise<StoredSpace> {
@@ -146,6 +167,7 @@ export class LevelStore implements Store, PackReader {
         return found;
       };
       const found = await read().catch(async (error: unknown) => {
+        if (this.#onDamage === 'reject') throw error;
         await this.#database?.close().catch(() => undefined);
         this.#database = await rescued(this.#folder, error);
         return read();
@@ -232,11 +254,29 @@ export class LevelStore implements Store, PackReader {
         this.#deletedBytes +=
           (change.packed?.length ?? 0) * looseBytes + (change.snapshot?.state.length ?? 0);
         if (point === 'compact') this.#deletedBytes = Infinity;
+        await this.#compactAgreement(database, change).catch((cause: unknown) => this.#refused(cause));
         return { ok: true };
       } catch (cause) {
         return this.#refused(cause);
       }
     });
+  }
+
+  /** After a deletion, once half of the rows' bytes are new: so it costs a constant for each byte written. */
+  async #compactAgreement(
+    database: Database,
+    { agreement = [], forgotten = [] }: StoreTransaction,
+  ): Promise<void> {
+    for (const { key, value } of agreement)
+      this.#uncompactedBytes += key.length + value.length + rowOverheadBytes;
+    if (forgotten.length === 0 || this.#uncompactedBytes < compactedBytesMin) return;
+    const range = [Uint8Array.of(prefixes.agreement), Uint8Array.of(prefixes.agreement + 1)] as const;
+    if (2 * this.#uncompactedBytes < (await database.approximateSize(...range))) return;
+    this.#uncompactedBytes = 0;
+    await database.compactRange(...range);
+    if (++this.#compactions % compactionsPerOpening > 0) return;
+    await database.close();
+    await database.open();
   }
 
   /**
@@ -313,6 +353,12 @@ async function packKeysOf(database: Database): Promise<string[]> {
   const keys = await database.keys({ gt: listed(''), lt: Uint8Array.of(packListPrefix + 1) }).all();
   return keys.map(key => toHex(key.subarray(1)));
 }
+
+/** A record's header, and LevelDB's own. */
+const rowOverheadBytes = 24;
+const compactedBytesMin = 64 * 1024;
+/** Each compaction adds about a kilobyte to LevelDB's files LOG and MANIFEST, which only opening resets. */
+const compactionsPerOpening = 512;
 
 /** A keystroke's batch, head and outbox row. */
 const looseBytes = 400;

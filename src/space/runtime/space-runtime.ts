@@ -169,6 +169,10 @@ export class SpaceRuntime {
     else this.#services.add(service);
     return service;
   }
+  /** For a service that has ended before the space. */
+  remove(service: Service): void {
+    this.#services.delete(service);
+  }
 
   // ── Settings that outlive a replica ───────────────────────────────────────────────────────────────────────
 

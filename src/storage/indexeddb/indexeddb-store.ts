@@ -78,10 +78,14 @@ export class IndexedDbStore implements Store {
   /**
    * Rejects if the browser refuses every database, as in some private windows or a damaged profile.
    */
-  static async open(spaceId: SpaceId, { blocked }: OpenOptions = {}): Promise<IndexedDbStore> {
-    const connection = await new Connection<SpaceSchema>(databaseNameOf(spaceId), schemaVersion).open({
+  static open(spaceId: SpaceId, options?: OpenOptions): Promise<IndexedDbStore> {
+    return IndexedDbStore.openNamed(databaseNameOf(spaceId), options);
+  }
+  static async openNamed(databaseName: string, { blocked }: OpenOptions = {}): Promise<IndexedDbStore> {
+    const connection = await new Connection<SpaceSchema>(databaseName, schemaVersion).open({
       upgrade: (db, oldVersion, _, transaction) => {
-        if (oldVersion === 1) {
+        // Version 1 of a cluster member's database has no batches.
+        if (oldVersion === 1 && db.objectStoreNames.contains('batches')) {
           sealAll(transaction).catch(() => {
             transaction.abort();
           });

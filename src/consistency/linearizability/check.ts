@@ -13,6 +13,7 @@
 import { assert } from '../../base/assert.ts';
 import type { History, Model, Operation } from './operation.ts';
 import { search } from './search.ts';
+import { validateHistory } from './validate.ts';
 
 export type Verdict =
   /**
@@ -56,10 +57,7 @@ export function check<State, Input, Output>(
     Number.isSafeInteger(budget) && budget > 0 && budget < budgetMax,
     'budget: whole, above 0, below 2^24',
   );
-  for (const { output, invokedAt, returnedAt } of history) {
-    assert(returnedAt === undefined || returnedAt >= invokedAt, 'an operation returns after its invocation');
-    assert(returnedAt !== undefined || output === undefined, 'what never returned has no answer');
-  }
+  validateHistory(model, history);
   const orders: (readonly number[])[] = [];
   const objects = operationsByObject(model, history);
   const givenUp: string[] = [];

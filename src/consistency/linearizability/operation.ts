@@ -36,6 +36,8 @@ export type History<Input, Output> = readonly Operation<Input, Output>[];
 export interface Model<State, Input, Output> {
   readonly name: string;
   readonly initial: State;
+  /** Throws a `TypeError` that names the field if this is no operation of the model. */
+  readonly validate?: (input: unknown, output: unknown) => void;
   /**
    * The object an operation is on. A history is linearizable exactly if that of each object is
    * (Herlihy & Wing 1990, theorem 1), so objects are searched one by one. A finer key than that of

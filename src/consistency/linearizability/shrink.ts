@@ -38,6 +38,7 @@ export function shrink<State, Input, Output>(
   verdict: NotLinearizable,
   { budget = budgetDefault }: { budget?: number } = {},
 ): Shrunk<Input, Output> {
+  assert((verdict.type as string) === 'not-linearizable', 'only a history that is not linearizable shrinks');
   const share = Math.ceil(budget * shareOfCheck);
   const end = at(history, verdict.blocked).returnedAt as number;
   // What was invoked after the return that cannot be explained has no part in it: see

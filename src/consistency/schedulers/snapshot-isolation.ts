@@ -6,6 +6,7 @@
  * an outgoing read-write dependency on concurrent ones (Fekete et al. 2005). SSI refuses the commit
  * that would complete a pivot, without checking whether the cycle closes.
  */
+import { fieldError } from '../fields.ts';
 import { entryOf } from '../transactions/history.ts';
 import type { Scheduled, Scheduler } from './scheduler.ts';
 
@@ -27,6 +28,7 @@ export class SnapshotIsolation implements Scheduler {
   readonly #active = new Map<string, Transaction>();
 
   constructor({ serializable }: { readonly serializable: boolean }) {
+    if (typeof serializable !== 'boolean') throw fieldError('serializable', 'true or false', serializable);
     this.#isSerializable = serializable;
   }
 

@@ -6,8 +6,11 @@
  * Where that does not depend on the order, each read forces some pairs, and the level holds if they
  * form no cycle. Otherwise the problem is NP-complete, and a search with a budget decides it.
  */
+import { checkOneOf, fieldError, isTime } from '../fields.ts';
 import { shortestCycle } from './cycles.ts';
 import { show, type Element, type Key, type RecordedTransaction } from './history.ts';
+import { validateTransactions } from './validate.ts';
+import { committedOf, impossibleReads } from './committed.ts';
 import { elementsOf, writesOf } from './writes.ts';
 
 export const consistencyLevels = [
@@ -111,8 +114,14 @@ export function checkLevel(
   level: ConsistencyLevel,
   budget = 1_000_000,
 ): LevelVerdict {
+  validateTransactions(history, 'register');
+  checkOneOf('level', level, consistencyLevels);
+  if (!isTime(budget)) throw fieldError('budget', 'a number', budget);
+  const committed = committedOf(history);
+  const impossible = impossibleReads(history, committed);
+  if (impossible.length > 0) return { type: 'violated', explanation: impossible };
   const axiom = axioms[level];
-  const nodes = nodesOf(history.filter(({ status }) => status === 'ok'));
+  const nodes = nodesOf(committed);
   const unrepeated = axiom.repeatsReads && nodes.flatMap(unrepeatedReads);
   if (unrepeated !== undefined && unrepeated.length > 0) return { type: 'violated', explanation: unrepeated };
   const arrows = nodes.slice(1).flatMap(node => arrowsOf(node, axiom));

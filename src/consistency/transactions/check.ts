@@ -4,6 +4,7 @@
  * which, and looks for cycles, as Elle does. What it reports did happen; it can miss an anomaly
  * whose versions nobody read.
  */
+import { checkOneOf, isFields } from '../fields.ts';
 import { shortestCycle, type CycleShape } from './cycles.ts';
 import {
   orders,
@@ -18,6 +19,7 @@ import {
 import { inferFromLists } from './lists.ts';
 import { ordered, processOrder, realtimeOrder } from './orders.ts';
 import { inferFromRegisters, type VersionKnowledge } from './registers.ts';
+import { validateKnowledge, validateTransactions } from './validate.ts';
 import { badReads, writesOf } from './writes.ts';
 
 export interface TransactionVerdict {
@@ -72,7 +74,9 @@ export function violations(
   { anomalies }: TransactionVerdict,
   level: IsolationLevel | LevelRule,
 ): readonly Anomaly[] {
+  if (!isFields(level)) checkOneOf('level', level, Object.keys(levelRules));
   const rule: LevelRule = typeof level === 'string' ? levelRules[level] : level;
+  checkOneOf('level.order', rule.order, orders);
   const strongest = orders.indexOf(rule.order);
   return anomalies.filter(
     ({ type, order }) => rule.forbids.includes(type) && orders.indexOf(order) <= strongest,
@@ -89,10 +93,9 @@ export function checkTransactions(
   history: readonly RecordedTransaction[],
   knowledge: VersionKnowledge = {},
 ): TransactionVerdict {
+  const hasLists = validateTransactions(history) === 'list';
+  validateKnowledge(history, knowledge);
   const writes = writesOf(history);
-  const hasLists = history.some(({ ops }) =>
-    ops.some(([type, , value]) => type === 'append' || Array.isArray(value)),
-  );
   const { dependencies, anomalies } = hasLists
     ? inferFromLists(history, writes)
     : inferFromRegisters(history, writes, knowledge);

@@ -3,6 +3,7 @@
  * of it.
  */
 import type { Model } from '../operation.ts';
+import { validatorOf } from '../validate.ts';
 import { indexesOf } from './register.ts';
 
 export type AppendInput =
@@ -15,6 +16,14 @@ export type AppendOutput = { readonly type: 'value'; readonly value: string } | 
 export const appendModel: Model<string, AppendInput, AppendOutput> = {
   name: 'key-value append',
   initial: '',
+  validate: /* @__PURE__ */ validatorOf(
+    {
+      get: { key: 'string' },
+      put: { key: 'string', value: 'string' },
+      append: { key: 'string', value: 'string' },
+    },
+    { value: { value: 'string' }, done: {} },
+  ),
   objectOf: input => input.key,
   step(state, input, output) {
     if (input.type === 'get') {

@@ -3,9 +3,11 @@
  * says whether it did. A refusal says something too: that at that instant the value was another.
  */
 import type { Model } from '../operation.ts';
+import { validatorOf } from '../validate.ts';
 import {
   at,
   indexesOf,
+  isSameValue,
   registerModel,
   type RegisterInput,
   type RegisterOutput,
@@ -21,25 +23,35 @@ export type CasOutput = RegisterOutput | { readonly type: 'swapped' } | { readon
 export const casModel: Model<Value, CasInput, CasOutput> = {
   name: 'compare-and-set',
   initial: null,
+  validate: /* @__PURE__ */ validatorOf(
+    {
+      read: { key: 'string' },
+      write: { key: 'string', value: 'data' },
+      cas: { key: 'string', from: 'data', to: 'data' },
+    },
+    { value: { value: 'data' }, written: {}, swapped: {}, refused: {} },
+  ),
   objectOf: input => input.key,
   step(state, input, output) {
     if (input.type !== 'cas') {
       if (output?.type === 'swapped' || output?.type === 'refused') return undefined;
       return registerModel.step(state, input, output);
     }
-    const swaps = state === input.from;
+    const swaps = isSameValue(state, input.from);
     if (output !== undefined && output.type !== (swaps ? 'swapped' : 'refused')) return undefined;
-    return swaps ? input.to : state;
+    return swaps ? (input.to ?? null) : state;
   },
   stateKey: state => registerModel.stateKey(state),
   isReadOnly: (input, output) =>
-    input.type === 'cas' ? output?.type === 'refused' || input.from === input.to : input.type === 'read',
+    input.type === 'cas'
+      ? output?.type === 'refused' || isSameValue(input.from, input.to)
+      : input.type === 'read',
   foresight: {
-    mayComeFrom: (state, { output }) => output?.type !== 'value' || output.value === state,
+    mayComeFrom: (state, { output }) => output?.type !== 'value' || isSameValue(output.value, state),
     needs: ({ output }, open) => [
       indexesOf(open, by => {
         if (by.type === 'read' || output?.type !== 'value') return false;
-        return output.value === (by.type === 'cas' ? by.to : by.value);
+        return isSameValue(output.value, by.type === 'cas' ? by.to : by.value);
       }),
     ],
   },
@@ -57,9 +69,9 @@ export const casModel: Model<Value, CasInput, CasOutput> = {
     const left = by.input.type === 'cas' ? by.input.to : by.input.value;
     // A refusal shows only that something else stood there.
     if (output?.type === 'refused')
-      return input.type === 'cas' && left !== input.from ? 'another' : undefined;
+      return input.type === 'cas' && !isSameValue(left, input.from) ? 'another' : undefined;
+    if (output?.type === 'value') return isSameValue(left, output.value) ? 'value' : undefined;
     // One that nobody was told of explains others only where it can have swapped.
-    const seen = input.type === 'cas' ? input.from : undefined;
-    return left === (output?.type === 'value' ? output.value : seen) ? 'value' : undefined;
+    return input.type === 'cas' && isSameValue(left, input.from) ? 'value' : undefined;
   },
 };

@@ -13,6 +13,7 @@
  * believed, also when two name different ones.
  */
 import type { Model } from '../operation.ts';
+import { validatorOf } from '../validate.ts';
 
 export type LockInput =
   | { readonly type: 'acquire'; readonly lock: string }
@@ -39,6 +40,14 @@ interface LockState {
 export const lockModel: Model<LockState, LockInput, LockOutput> = {
   name: 'lock with tokens',
   initial: { holder: null, highest: 0 },
+  validate: /* @__PURE__ */ validatorOf(
+    {
+      acquire: { lock: 'string' },
+      release: { lock: 'string', token: 'number' },
+      check: { lock: 'string', token: 'number' },
+    },
+    { granted: { token: 'number' }, refused: {}, released: {}, stale: {}, held: {} },
+  ),
   objectOf: input => input.lock,
   step(state, input, output) {
     if (input.type === 'acquire') return acquired(state, output);

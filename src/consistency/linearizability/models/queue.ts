@@ -6,6 +6,7 @@
  * and the likeliest to be `unknown`.
  */
 import type { Model } from '../operation.ts';
+import { validatorOf } from '../validate.ts';
 
 export type QueueInput =
   | { readonly type: 'enqueue'; readonly queue: string; readonly value: number }
@@ -19,6 +20,10 @@ export type QueueOutput =
 export const queueModel: Model<readonly number[], QueueInput, QueueOutput> = {
   name: 'queue',
   initial: [],
+  validate: /* @__PURE__ */ validatorOf(
+    { enqueue: { queue: 'string', value: 'number' }, dequeue: { queue: 'string' } },
+    { enqueued: {}, dequeued: { value: 'number' }, empty: {} },
+  ),
   objectOf: input => input.queue,
   step(state, input, output) {
     if (input.type === 'enqueue')

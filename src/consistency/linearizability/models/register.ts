@@ -1,7 +1,10 @@
 /** A register for each key: a read gives the value written last, null before the first. */
+import { isFields, type Fields } from '../../fields.ts';
 import type { Model } from '../operation.ts';
+import { validatorOf } from '../validate.ts';
 
-export type Value = number | string | null;
+/** Compared by content. `undefined` is the same as null. */
+export type Value = number | string | boolean | object | null | undefined;
 
 export type RegisterInput =
   | { readonly type: 'read'; readonly key: string }
@@ -12,31 +15,51 @@ export type RegisterOutput = { readonly type: 'value'; readonly value: Value } |
 export const registerModel: Model<Value, RegisterInput, RegisterOutput> = {
   name: 'register',
   initial: null,
+  validate: /* @__PURE__ */ validatorOf(
+    { read: { key: 'string' }, write: { key: 'string', value: 'data' } },
+    { value: { value: 'data' }, written: {} },
+  ),
   objectOf: input => input.key,
   step(state, input, output) {
     if (input.type === 'write')
-      return output === undefined || output.type === 'written' ? input.value : undefined;
+      return output === undefined || output.type === 'written' ? (input.value ?? null) : undefined;
     if (output === undefined) return state;
-    return output.type === 'value' && output.value === state ? state : undefined;
+    return output.type === 'value' && isSameValue(output.value, state) ? state : undefined;
   },
   stateKey: keyOfValue,
   isReadOnly: input => input.type === 'read',
   foresight: {
-    mayComeFrom: (state, { output }) => output?.type !== 'value' || output.value === state,
+    mayComeFrom: (state, { output }) => output?.type !== 'value' || isSameValue(output.value, state),
     needs: ({ output }, open) => [
-      indexesOf(open, by => by.type === 'write' && output?.type === 'value' && by.value === output.value),
+      indexesOf(
+        open,
+        by => by.type === 'write' && output?.type === 'value' && isSameValue(by.value, output.value),
+      ),
     ],
   },
   inputText: input =>
     input.type === 'read' ? `read${at(input.key)}` : `write${at(input.key)} ${JSON.stringify(input.value)}`,
-  outputText: output => (output.type === 'value' ? JSON.stringify(output.value) : 'ok'),
+  outputText: output => (output.type === 'value' ? JSON.stringify(output.value ?? null) : 'ok'),
   shows: ({ output }, { input: by }) =>
-    output?.type === 'value' && by.type === 'write' && by.value === output.value ? 'value' : undefined,
+    output?.type === 'value' && by.type === 'write' && isSameValue(by.value, output.value)
+      ? 'value'
+      : undefined,
 };
 
 /** A number and the text that looks like it are two values. */
 export function keyOfValue(value: Value): string | number {
-  return typeof value === 'number' ? value : JSON.stringify(value);
+  return typeof value === 'number' ? value : JSON.stringify(value ?? null, withSortedFields);
+}
+function withSortedFields(this: Fields, name: string): unknown {
+  // Not the replacer's argument: `toJSON` would make a Buffer differ from equal bytes.
+  const value = this[name];
+  return isFields(value)
+    ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
+    : value;
+}
+
+export function isSameValue(a: Value = null, b: Value = null): boolean {
+  return a === b || (typeof a === 'object' && typeof b === 'object' && keyOfValue(a) === keyOfValue(b));
 }
 
 export function indexesOf<Item>(items: readonly Item[], isMeant: (item: Item) => boolean): number[] {

@@ -25,6 +25,10 @@ for (const protocol of ['pbft', 'quorum', 'craq'])
     const open = async (url: string) => library.openPage(await browser.newContext(), url);
     const one = await open(library.exampleUrl('cluster'));
     await one.getByLabel('Protocol').selectOption(protocol);
+    await expect(lastLine(one)).toContainText(`Changed from raft to ${protocol}`);
+    await expect(one.locator('#guarantee')).toContainText(
+      protocol === 'quorum' ? 'acknowledged' : 'Linearizable',
+    );
     const member = async (id: number) =>
       open(
         await one
@@ -39,6 +43,9 @@ for (const protocol of ['pbft', 'quorum', 'craq'])
       for (const page of pages) expect(await press(page, 'Read')).toBe(`Read seat: ${value}`);
     };
     await allRead('nothing');
+    await expect(two.locator('#roles')).toHaveText(
+      /^(?:Member \d: (?:primary|backup|peer|head|middle|tail)\W*){4}$/,
+    );
     await write(one, 'Ana');
     await allRead('Ana');
 

@@ -7,8 +7,18 @@ import { openWorkspace } from 'peerloom/workspace';
 const [link, target] = process.argv.slice(2);
 if (link === undefined || target === undefined) throw new Error('Usage: export-space.ts LINK FOLDER');
 
-const space = await openSpace({ folder: 'export-data', link, signaling: serversOf(link), autoReopen: true });
-await space.whenSynced();
+const space = await openSpace({
+  folder: 'export-data',
+  link,
+  signaling: serversOf(link),
+  mailbox: 'if-on',
+  autoReopen: true,
+});
+await space.whenSynced({ mailbox: true, signal: AbortSignal.timeout(60_000) }).catch((cause: unknown) => {
+  throw new Error('Nothing was exported: no member and no mailbox sent the space within a minute.', {
+    cause,
+  });
+});
 const workspace = await openWorkspace(space);
 
 // Any member can choose a title, so it must not be used as a path.

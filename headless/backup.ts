@@ -4,6 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { open, readFile, rename } from 'node:fs/promises';
+import { countAhead } from '../src/clocks/vector-clock.ts';
 import { nobleCrypto } from '../src/sync/crypto.ts';
 import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
 import { openBackup, sealBackup } from '../src/space/backup/sealed-backup.ts';
@@ -24,7 +25,8 @@ export async function exportTo(file: string, runtime: SpaceRuntime): Promise<num
   const lacked = missing > 0 ? missing : await countOnlyIn(file, runtime);
   if (lacked === 0) {
     await replaceFile(file, sealed);
-    return backup.batches.length;
+    // One of `backup.batches` can be a pack of thousands.
+    return countAhead(backup.clock, backup.since);
   }
   await replaceFile(`${file}.incomplete`, sealed);
   const cause = missing > 0 ? 'is damaged, and cannot read' : 'is behind the existing file by';

@@ -21,24 +21,30 @@ test('an attempt that times out before the greeting closes its socket', async ()
 });
 
 test.for([
-  ['IP:127.0.0.1', 'connected'],
-  ['DNS:localhost', 'does not match'],
-])('tls://127.0.0.1 with a certificate for %s: %s', { tags: 'rest' }, async ([names, outcome], { skip }) => {
-  const missing = whyMissing('nats-server');
-  if (missing !== undefined) skip(missing);
-  const folder = mkdtempSync(join(tmpdir(), 'peerloom-nats-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const { cert, key } = selfSigned(folder, names) ?? skip('not installed: openssl');
-  const nats = await NatsServer.start(['--tls', '--tlscert', cert, '--tlskey', key]);
-  onTestFinished(() => nats.kill());
-  // Node reads further authorities only when it starts.
-  const script = `
+  ['tls', 'IP:127.0.0.1', 'connected'],
+  ['tls', 'DNS:localhost', 'does not match'],
+  ['nats', 'IP:127.0.0.1', 'connected'],
+  ['nats', 'DNS:localhost', 'does not match'],
+] as const)(
+  '%s://127.0.0.1 with a certificate for %s: %s',
+  { tags: 'rest' },
+  async ([scheme, names, outcome], { skip }) => {
+    const missing = whyMissing('nats-server');
+    if (missing !== undefined) skip(missing);
+    const folder = mkdtempSync(join(tmpdir(), 'peerloom-nats-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const { cert, key } = selfSigned(folder, names) ?? skip('not installed: openssl');
+    const nats = await NatsServer.start(['--tls', '--tlscert', cert, '--tlskey', key]);
+    onTestFinished(() => nats.kill());
+    // Node reads further authorities only when it starts.
+    const script = `
     const { connectTo } = await import(${JSON.stringify(new URL('connect.ts', import.meta.url))});
-    const connecting = connectTo(new URL('${nats.url.replace('nats', 'tls')}'), 60000);
+    const connecting = connectTo(new URL('${nats.url.replace('nats', scheme)}'), 60000);
     console.log(await connecting.then(nats => nats.close().then(() => 'connected'), String));`;
-  const { stdout } = spawnSync(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script], {
-    env: { ...process.env, NODE_EXTRA_CA_CERTS: cert },
-    encoding: 'utf8',
-  });
-  expect(stdout).toContain(outcome);
-});
+    const { stdout } = spawnSync(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script], {
+      env: { ...process.env, NODE_EXTRA_CA_CERTS: cert },
+      encoding: 'utf8',
+    });
+    expect(stdout).toContain(outcome);
+  },
+);

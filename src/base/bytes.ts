@@ -1,8 +1,10 @@
 /** Small helpers for byte arrays that the platform lacks in a program without a DOM. */
+import { checkBytes } from './arguments.ts';
 
 const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
 export function toHex(bytes: Uint8Array): string {
+  checkBytes('what toHex() takes', bytes);
   let hex = '';
   for (const byte of bytes) hex += HEX[byte] ?? '';
   return hex;

@@ -7,6 +7,7 @@
  * of a hundred bytes outside the heap, and each call goes through a closure or two. For an
  * operation of ten bytes that costs more than the operation.
  */
+import { checkBytes } from './arguments.ts';
 import { hexByte, idAt, utf8 } from './bytes.ts';
 
 export type Decoded<T> =
@@ -229,6 +230,7 @@ export class Writer {
     return this;
   }
   varBytes(bytes: Uint8Array): this {
+    checkBytes('a value', bytes);
     return this.varUint(bytes.length).bytes(bytes);
   }
   varString(text: string): this {

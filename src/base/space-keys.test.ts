@@ -88,6 +88,8 @@ describe('the fragment of an invitation', () => {
 
   test.each([
     ['nothing', '', 'malformed'],
+    ['a word', 'nope', 'malformed'],
+    ['a hash in hex', 'ab'.repeat(32), 'malformed'],
     ['one byte', 'AQ', 'malformed'],
     ['what is no base64url', `${link.slice(0, -1)}!`, 'malformed'],
     ['base64 of the other alphabet', `${link.slice(0, -2)}+/`, 'malformed'],

@@ -102,6 +102,8 @@ export interface SpaceLink {
   readonly locked?: LockedLink;
 }
 
+const linkVersionMax = 15;
+
 export type LinkFragment =
   | ({ readonly ok: true } & SpaceLink)
   | { readonly ok: false; readonly reason: 'malformed' | 'newer-version' | 'unknown-kind' };
@@ -110,8 +112,10 @@ export function decodeLinkFragment(text: string): LinkFragment {
   // A link may go on to name a document.
   const fragment = text.replace(/\/\w{32}$/, '');
   const bytes = fragment.length > 100 ? undefined : fromBase64Url(fragment);
-  const [version, flagged] = bytes ?? [];
+  const [version = 0, flagged] = bytes ?? [];
   if (bytes === undefined || flagged === undefined) return { ok: false, reason: 'malformed' };
+  // Most words are base64url too. A link of any version has a small version number and a secret.
+  if (version > linkVersionMax || bytes.length < 2 + secretBytes) return { ok: false, reason: 'malformed' };
   if (version !== 1 && version !== 2) return { ok: false, reason: 'newer-version' };
   const isLocked = version === 2;
   const kind = isLocked ? flagged & ~erasedFlag : flagged;

@@ -11,6 +11,7 @@
  * `nextHybridTime(lastHybridTime)` is itself. So a register must settle writes with that stamp by
  * causality, as src/crdt/registers/lww-register.ts does.
  */
+import { checkType } from '../base/arguments.ts';
 import type { Reader, Writer } from '../base/codec.ts';
 import { clockDriftMaxMs, stampLogicalMax, stampWallMsMax } from '../base/limits.ts';
 
@@ -69,6 +70,7 @@ export class HybridLogicalClock {
    * before. A wall clock outside the range of stamps counts as its nearest end.
    */
   stamp(wallMs: number): HybridTime {
+    checkType('wallMs', wallMs, 'number');
     const whole = Math.min(Math.max(0, Math.floor(wallMs)), stampWallMsMax);
     this.#last = whole > this.#last.wallMs ? { wallMs: whole, logical: 0 } : nextHybridTime(this.#last);
     return this.#last;

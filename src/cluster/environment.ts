@@ -21,7 +21,9 @@ export interface Environment extends System {
   onClose(close: () => Promise<void>): () => void;
 }
 
-export function environmentOf({ runtime }: Space): Environment {
+export function environmentOf(space: Space): Environment {
+  const runtime = (space as Partial<Space> | undefined)?.runtime;
+  if (runtime === undefined) throw new TypeError('joinCluster() takes the result of `await openSpace()`');
   const { clock, random, randomBytes, after, device, disk, network } = runtime.platform;
   return {
     ...{ clock, random, randomBytes, after },

@@ -185,6 +185,7 @@ export class Host {
     work: (signal: AbortSignal) => Promise<T>,
     keys: readonly string[] = [],
   ): Promise<T> {
+    if (options instanceof AbortSignal) throw new TypeError('pass a signal as { signal }');
     this.checkOpen(options?.signal);
     return this.#queue.add(work, options?.signal, keys);
   }

@@ -100,3 +100,19 @@ test.each([
     expect(await ana!.get('0')).toEqual(value);
   },
 );
+
+test.each(['pbft', 'tendermint'] as const)(
+  'after a restart of all, %s brings back a member that missed snapshots',
+  { tags: 'slow' },
+  async protocol => {
+    const spaces = await devices(4);
+    const before = await joinAll(spaces, protocol);
+    await before[3]!.close();
+    await Promise.all(
+      upTo(2300).map(n => before[0]!.put(`${n}`, new Uint8Array(n < 200 ? 10_000 : 1), patient)),
+    );
+    await Promise.all(before.map(member => member.close()));
+    const after = await joinAll(spaces, protocol);
+    expect(await after[3]!.keys(patient)).toHaveLength(2300);
+  },
+);

@@ -1,4 +1,6 @@
 /** Clusters that c55d35de stored start again with their data (e2e/released/README.md). */
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
 import { cp } from 'node:fs/promises';
 import { expect, test } from 'vitest';
 import { releasedFragment, releasedPath } from '../../e2e/released/unpack.ts';
@@ -22,8 +24,17 @@ const protocols = [
   'pbft',
 ] as const;
 
-test('the members of every protocol read what they stored, and write on', { tags: 'rest' }, async () => {
+async function readAndWriteOn(
+  killedBefore: readonly string[],
+  options: { timeoutMs?: number },
+): Promise<void> {
   await cp(releasedPath('c55d35de', 'cluster'), folderOf('.'), { recursive: true });
+  for (const [at, step] of killedBefore.entries()) {
+    const child = fork(new URL('disk/migration.testing.ts', import.meta.url), [folderOf(`${at + 1}`), step], {
+      execArgv: ['--import', 'tsx'],
+    });
+    expect(await once(child, 'exit')).toEqual([null, 'SIGKILL']);
+  }
   const link = releasedFragment('c55d35de', 'cluster');
   const spaces = await Promise.all(['1', '2', '3', '4'].map(device => open(device, { link, store: false })));
   for (const space of spaces) await expect.poll(() => space.status.peers, soon).toBe(3);
@@ -33,7 +44,7 @@ test('the members of every protocol read what they stored, and write on', { tags
     const members = [];
     // One after another: a member that had lost its founding record would wait for the others.
     for (const [at, space] of spaces.slice(0, size).entries())
-      members.push(await joinCluster(space, { name: protocol, protocol, size, member: at + 1 }));
+      members.push(await joinCluster(space, { name: protocol, protocol, size, member: at + 1, ...options }));
     for (const member of members) {
       const values = await Promise.all(['seat 12', 'left', 'seat 13'].map(key => member.get(key)));
       expect({ protocol, values }).toMatchObject({
@@ -46,4 +57,12 @@ test('the members of every protocol read what they stored, and write on', { tags
     await expect.poll(() => reader!.get('seat 13'), soon).toBe('Cy');
     await Promise.all(members.map(member => member.close()));
   }
-});
+}
+
+test('the members of every protocol read what they stored, and write on', { tags: 'rest' }, () =>
+  readAndWriteOn([], {}),
+);
+
+test('also after a kill at each step of the migration, and with another timeoutMs', { tags: 'rest' }, () =>
+  readAndWriteOn(['commit', 'witness', 'clear'], { timeoutMs: 2500 }),
+);

@@ -1,7 +1,7 @@
 /** Keys and values between programs and cores. */
 import { utf8 } from '../base/bytes.ts';
 import { decode, Writer } from '../base/codec.ts';
-import { readValue, writeValue, type Value } from '../crdt/value.ts';
+import { readValue, storable, writeValue, type Value } from '../crdt/value.ts';
 import { keyBytesMax } from '../replication/wire.ts';
 
 /** All siblings of a key must fit into one message. */
@@ -18,7 +18,7 @@ export function checkedKey(key: unknown): string {
 
 export function encodeValue(value: unknown): Uint8Array {
   const writer = new Writer();
-  writeValue(writer, value as Value);
+  writeValue(writer, storable(value as Value));
   const bytes = writer.finish();
   if (bytes.length > valueBytesMax)
     throw new RangeError(`a value has at most ${valueBytesMax} bytes; got ${bytes.length}`);

@@ -1,4 +1,5 @@
 /** `Membership` outside a space, where there are no tabs, logs or profiles to describe. */
+import { checkBytes, checkType } from '../base/arguments.ts';
 import { toHex, utf8 } from '../base/bytes.ts';
 import { idBytes, replicaIdOf, type ReplicaId, type SpaceId } from '../base/ids.ts';
 import { memberNameBytesMax } from '../base/limits.ts';
@@ -23,6 +24,9 @@ export function createMembership({ group, name, publicKey, clock, random }: Memb
   readonly session: string;
   readonly membership: Membership;
 } {
+  checkType('group', group, 'string');
+  checkType('name', name, 'string');
+  checkBytes('publicKey', publicKey);
   if (publicKey.length !== deviceKeyBytes)
     throw new RangeError(`publicKey has ${deviceKeyBytes} bytes; got ${publicKey.length}`);
   if (utf8(name).length > memberNameBytesMax)

@@ -14,6 +14,7 @@
  * silence. And after sleep the window starts afresh (`reset`), since what we missed while we slept
  * says nothing about the line.
  */
+import { checkType } from '../base/arguments.ts';
 import { assert } from '../base/assert.ts';
 
 export interface PhiConfig {
@@ -60,6 +61,8 @@ export class PhiAccrual {
   #began = false;
 
   constructor(config: PhiConfig, nowMs: number) {
+    for (const name of ['windowMax', 'deviationMinMs', 'pauseMs', 'firstIntervalMs', 'sampleBelow'] as const)
+      checkType(name, config[name], 'number');
     this.#config = config;
     this.#heardMs = nowMs;
     this.reset(nowMs);
@@ -82,11 +85,13 @@ export class PhiAccrual {
 
   /** A sign of life that is no heartbeat. It says nothing about how often those come. */
   alive(nowMs: number): void {
+    checkType('nowMs', nowMs, 'number');
     this.#heardMs = Math.max(this.#heardMs, nowMs);
   }
 
   /** Forgets what it knows about the line, and takes `nowMs` as a sign of life. */
   reset(nowMs: number): void {
+    checkType('nowMs', nowMs, 'number');
     this.#intervals = [];
     this.#next = this.#sum = this.#squares = 0;
     const { firstIntervalMs } = this.#config;
@@ -120,6 +125,7 @@ export class PhiAccrual {
 
   /** `patience`: multiplies the allowed pause, and is at least 1; see local-health.ts. */
   phi(nowMs: number, patience = 1): number {
+    checkType('nowMs', nowMs, 'number');
     const elapsedMs = nowMs - this.#heardMs;
     // Most silences are below half a pause, and not worth a logarithm.
     if (elapsedMs <= this.#config.pauseMs / 2) return 0;

@@ -1,4 +1,4 @@
-import { execFile } from 'node:child_process';
+import { execFile, type ChildProcess } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,12 +8,22 @@ import { promisify } from 'node:util';
 export const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /** Runs a program of `examples/` in an empty folder. Resolves with its output once it has ended by itself. */
-export async function runExample(name: string, ...args: string[]): Promise<string> {
+export const runExample = (name: string, ...args: string[]): Promise<string> =>
+  driveExample(name, args, () => Promise.resolve());
+
+/** Like `runExample`. Its input ends when `drive` has. */
+export async function driveExample(
+  name: string,
+  args: readonly string[],
+  drive: (child: ChildProcess) => Promise<void>,
+): Promise<string> {
   const cwd = await mkdtemp(join(tmpdir(), 'peerloom-example-'));
   try {
     const command = ['--import', import.meta.resolve('tsx'), join(root, 'examples', name), ...args];
     const env = { ...process.env, TSX_TSCONFIG_PATH: join(root, 'tsconfig.node.json') };
-    return (await promisify(execFile)(process.execPath, command, { cwd, env })).stdout;
+    const running = promisify(execFile)(process.execPath, command, { cwd, env });
+    const driving = drive(running.child).finally(() => running.child.stdin?.end());
+    return (await Promise.all([running, driving]))[0].stdout;
   } finally {
     await rm(cwd, { recursive: true, force: true });
   }

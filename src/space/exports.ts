@@ -19,7 +19,7 @@ export type { Mailbox, MailboxFailure, MailboxStatus } from './mailbox/mailbox.t
 export { ReadOnly } from './read-only.ts';
 export { OpenFailure } from './open-failure.ts';
 export type { OpenFailureReason } from './open-failure.ts';
-export { Space, type DeliveryOptions } from './space.ts';
+export { Space, type DeliveryOptions, type SyncOptions } from './space.ts';
 export { CloseFailure, DeliveryFailure } from './runtime/failures.ts';
 export { SpaceClosed } from './edits.ts';
 export { TransactionTooLarge } from '../replica/documents/documents.ts';

@@ -1,7 +1,7 @@
 /** Programs that are never open at the same time: real folders, and the real server in a process of its own. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
@@ -14,7 +14,9 @@ import { compactAtParts } from '../mailbox/exchange.ts';
 import { mailboxKeysOf, maskDeviceKey, vouchedMessage, voucherBytes } from '../mailbox/keys.ts';
 import { decodeBatch } from '../sync/batch.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
+import { openWorkspace } from '../workspace/index.ts';
 import { openBackup } from './backup/sealed-backup.ts';
+import { driveExample, runExample } from './examples.testing.ts';
 import { invitationOf } from './link.ts';
 import { openSpace, type Space } from './node.ts';
 import { soon } from './spaces.testing.ts';
@@ -260,3 +262,24 @@ test(
     expect((await visit('late', reading)).page.toString()).toBe('for readers');
   },
 );
+
+test('the bot and the export script need only the mailbox', { tags: 'rest' }, async () => {
+  const ana = await visit('night');
+  const { link } = ana;
+  (await openWorkspace(ana)).create('board', 'Jobs');
+  await ana.whenDelivered({ mailbox: true });
+  await ana.close();
+  await driveExample('card-bot.ts', [link, 'Jobs'], ({ stdin }) =>
+    Promise.resolve(void stdin?.write('Disk is full\n')),
+  );
+  const out = join(root, 'export');
+  await runExample('export-space.ts', link, out);
+  const file = readdirSync(out).find(name => name.startsWith('Jobs'))!;
+  expect(readFileSync(join(out, file), 'utf8')).toContain('Disk is full');
+});
+
+test("'if-on' does not switch the mailbox on", async () => {
+  const signaling = [`ws://127.0.0.1:${String(port)}/signal`];
+  open = await openSpace({ folder: join(root, 'if-on'), signaling, mailbox: 'if-on' });
+  expect(await open.mailbox.sync()).toMatchObject({ isOffered: true, isOn: false });
+});

@@ -1,4 +1,5 @@
 /** The mesh as programs see it: who is in it, and switches with which to test partitions. */
+import { checkType } from '../base/arguments.ts';
 import type { DeviceId, ReplicaId } from '../base/ids.ts';
 import type { LinkId } from '../net/transport.ts';
 import type { ReplicaDriver } from '../replica/replica-driver.ts';
@@ -52,6 +53,7 @@ export class Network {
   }
   /** Cuts this tab or process off from all peers and servers, or connects it again. */
   setOnline(online: boolean): void {
+    checkType('online', online, 'boolean');
     if (online === this.#isOnline) return;
     this.#isOnline = online;
     this.#runtime.setOnline(online);
@@ -63,6 +65,7 @@ export class Network {
   }
   /** Cuts the link to the member `id`, or mends it. Changes still reach it through other members. */
   setLink(id: ReplicaId, on: boolean): void {
+    checkType('on', on, 'boolean');
     if (on) this.#cut.delete(id);
     else this.#cut.add(id);
     const link = this.#links.get(id);

@@ -14,8 +14,11 @@ export interface SpaceOptions {
   readonly appUrl?: string;
   /** Joins the space's Raft group, so that `space.store` can be used. */
   readonly store?: boolean;
-  /** Uses a mailbox on one of those servers, and switches it on unless a member has switched it off. */
-  readonly mailbox?: boolean;
+  /**
+   * Uses a mailbox on one of those servers. `true` switches it on unless a member has switched it off;
+   * `'if-on'` leaves that to the members.
+   */
+  readonly mailbox?: boolean | 'if-on';
   /**
    * Follows a key change in place, instead of setting `status.mustReopen`. Values such as maps are
    * other objects afterwards, so ask their document for them each time.

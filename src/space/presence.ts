@@ -2,6 +2,7 @@
  * Who is there, and what they say about themselves. It is never stored, and is gone when they
  * leave.
  */
+import { checkType } from '../base/arguments.ts';
 import type { ReplicaId } from '../base/ids.ts';
 import { storable, immutable, type Storable, type Value } from '../crdt/value.ts';
 import { cleanName, type Profile } from '../replica/peers/profile.ts';
@@ -36,6 +37,8 @@ export class Presence {
   readonly #readers = new Set<() => void>();
   readonly #transient: Transient;
   #state: Value | undefined;
+  /** Who was there at the last `poll`. */
+  #polled = '[]';
 
   /** @internal */
   constructor(runtime: SpaceRuntime, transient: Transient, onName: (name: string) => void) {
@@ -49,7 +52,10 @@ export class Presence {
     return this.#runtime.profile;
   }
   /** `colour`: one of twelve, 1–12. Omitted fields stay as they are. The name is also signed into the log. */
-  set({ name, colour = this.own.colour }: Partial<Profile>): void {
+  set(profile: Partial<Profile>): void {
+    checkType('profile', profile, 'object');
+    const { name, colour = this.own.colour } = profile;
+    checkType('name', name ?? '', 'string');
     if (!(Number.isInteger(colour) && colour >= 1 && colour <= colours))
       throw new RangeError(`there is no colour ${String(colour)}: they are 1 to ${String(colours)}`);
     this.#runtime.setProfile({ name: cleanName(name ?? this.own.name), colour });
@@ -94,6 +100,16 @@ export class Presence {
   subscribe(notify: () => void): () => void {
     this.#readers.add(notify);
     return () => this.#readers.delete(notify);
+  }
+  /**
+   * Members that are reached through others come and go without an effect.
+   * @internal
+   */
+  poll(): void {
+    if (this.#readers.size === 0) return;
+    const present = JSON.stringify(this.others().map(other => ({ ...other, state: undefined })));
+    if (present !== this.#polled) queueMicrotask(() => this.changed());
+    this.#polled = present;
   }
   /**
    * Called by the space.

@@ -39,6 +39,11 @@ export interface DeliveryOptions extends WaitOptions {
   readonly mailbox?: boolean;
 }
 
+export interface SyncOptions extends WaitOptions {
+  /** Everything that the mailbox holds is enough, if it is on. Needs the option `mailbox` of `openSpace`. */
+  readonly mailbox?: boolean;
+}
+
 /** Changes of status are gathered for this long: nobody can read words that change more often. */
 const statusSoonMs = 60;
 
@@ -58,7 +63,8 @@ export class Space {
   readonly #files: Files;
   readonly #names: NamesService;
   readonly #named = new Map<string, SpaceDocument>();
-  readonly #watchers = new Set<(status: SpaceStatus) => void>();
+  /** Each with the status that it was last given: they subscribe at different times. */
+  readonly #watchers = new Map<(status: SpaceStatus) => void, SpaceStatus>();
   readonly #closers = new Set<() => void>();
   #connection: StoreConnection | undefined;
   #store: Store | undefined;
@@ -98,6 +104,7 @@ export class Space {
       // Catching up need not come with an effect.
       tick: () => {
         if (this.#watchers.size > 0) this.#changed();
+        this.presence.poll();
       },
       mustReopen: () => this.#ended(),
       finish: () => linger(runtime),
@@ -138,7 +145,7 @@ export class Space {
       if (storeCode && space.#connection) space.#store = new storeCode.Store(space.#connection);
       if (mailboxCode)
         names.mailbox = space.#mailbox = new mailboxCode.MailboxService(runtime, {
-          isOnByDefault: true,
+          isOnByDefault: mailbox !== 'if-on',
           files: () => space.#files,
         });
       if (runtime.mustReopen) space.#ended();
@@ -260,8 +267,10 @@ export class Space {
   }
 
   /** Resolves once `status.synced` is true. Rejects with `SpaceClosed`, or with the signal's reason. */
-  whenSynced({ signal }: WaitOptions = {}): Promise<void> {
-    return this.#until(() => this.status.synced, signal);
+  async whenSynced({ mailbox = false, signal }: SyncOptions = {}): Promise<void> {
+    if (mailbox && this.#mailbox === undefined)
+      throw new TypeError("whenSynced({ mailbox: true }) needs openSpace({ mailbox: true }), or 'if-on'");
+    return this.#until(() => this.status.synced || (mailbox && this.#mailbox?.isCaughtUp === true), signal);
   }
 
   /**
@@ -301,8 +310,22 @@ export class Space {
   }
   /** Called now, and each time that anything in the status has changed. */
   onStatus(notify: (status: SpaceStatus) => void): () => void {
-    this.#watchers.add(notify);
-    notify(this.status);
+    let last: string | undefined;
+    return this.watchStatus(status => {
+      const text = JSON.stringify(status);
+      if (text === last) return;
+      last = text;
+      notify(status);
+    });
+  }
+  /**
+   * For views, which read `status` at any time: also called if it was read during a change that is over.
+   * @internal
+   */
+  watchStatus(notify: (status: SpaceStatus) => void): () => void {
+    const { status } = this;
+    this.#watchers.set(notify, status);
+    notify(status);
     return () => this.#watchers.delete(notify);
   }
 
@@ -332,6 +355,7 @@ export class Space {
     try {
       await this.runtime.close();
     } finally {
+      if (this.#watchers.size > 0) this.#report();
       this.#watchers.clear();
       await files;
     }
@@ -350,12 +374,18 @@ export class Space {
     this.runtime.platform.after(statusSoonMs, () => {
       this.#isReportQueued = false;
       if (this.runtime.driver.isClosed && !this.#mustReopen) return;
-      const { status } = this;
-      const text = JSON.stringify(status);
-      if (text === this.#reported) return;
-      this.#reported = text;
-      this.presence.changed();
-      for (const notify of this.#watchers) isolated(() => notify(status));
+      this.#report();
     });
+  }
+  #report(): void {
+    const { status } = this;
+    const text = JSON.stringify(status);
+    if (text !== this.#reported) this.presence.changed();
+    this.#reported = text;
+    for (const [notify, last] of [...this.#watchers]) {
+      if (last === status || !this.#watchers.has(notify)) continue;
+      this.#watchers.set(notify, status);
+      isolated(() => notify(status));
+    }
   }
 }

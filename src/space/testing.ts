@@ -63,6 +63,8 @@ export class TestNetwork {
    * `partition(['ana'])` isolates one device.
    */
   partition(...groups: readonly (readonly string[])[]): void {
+    if (!groups.every(group => Array.isArray(group)))
+      throw new TypeError("partition() takes arrays of names, such as partition(['ana'], ['bo'])");
     const unknown = groups.flat().find(device => !this.#devices.has(device));
     if (unknown !== undefined) throw new RangeError(`no device "${unknown}" was opened on this network`);
     this.#network.partition(groups);

@@ -1,6 +1,6 @@
 /** Checks what programs pass in. The models would shorten or ignore a bad value without an error. */
 import { decodeSpan, type Dated, type TimeSpan } from '../ui/time-span.ts';
-import { titleLengthMax } from '../ui/values.ts';
+import { cleanTitle, titleLengthMax } from '../ui/values.ts';
 
 /** The state of the space does not allow a call. Nothing was changed. */
 export class WorkspaceError extends Error {
@@ -58,6 +58,7 @@ export const isCalendarDay = (day: string): boolean => new Date(day).toJSON() ==
 
 /** @internal */
 export function parseTime({ start, end, timeZone, allDay = false }: Time, label: string): Dated {
+  checkOneOf('time.allDay', allDay, [true, false]);
   checkText('time.timeZone', timeZone);
   // Throws a RangeError that names an unknown zone.
   const zone = new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone;
@@ -81,15 +82,27 @@ export const timeOf = ({ startMs, endMs, zone, isAllDay }: TimeSpan): Time => ({
   allDay: isAllDay,
 });
 
-/** The one item that has this key, or else this title. */
-export function pick<Item extends { readonly key: string; readonly title: string }>(
-  what: string,
-  items: readonly Item[],
-  reference: string,
-): Item {
+/** Titles are cleaned when they are stored, and systems differ in how they encode accents. */
+export const comparableTitle = (title: string): string => cleanTitle(title).normalize();
+
+/** The one item that has this key, or else this title, or else this title before its time. */
+export function pick<
+  Item extends {
+    readonly key: string;
+    readonly title: string;
+    readonly when?: { readonly label: string } | undefined;
+  },
+>(what: string, items: readonly Item[], reference: string): Item {
   checkText(`the id or title of the ${what}`, reference);
-  const byKey = items.find(({ key }) => key === reference);
-  const [item, second] = byKey ? [byKey] : items.filter(({ title }) => title === reference);
+  const wanted = comparableTitle(reference);
+  const tests: ((item: Item) => boolean)[] = [
+    ({ key }) => key === reference,
+    ({ title }) => title === reference,
+    ({ title }) => comparableTitle(title) === wanted,
+    ({ when }) => when !== undefined && comparableTitle(when.label) === wanted,
+  ];
+  const matches = tests.find(test => items.some(test));
+  const [item, second] = matches ? items.filter(matches) : [];
   if (item === undefined)
     throw new WorkspaceError('not-found', `no ${what} has the id or title "${reference}"`);
   if (second !== undefined)

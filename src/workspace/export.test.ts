@@ -3,8 +3,8 @@ import { cp, readdir, readFile } from 'node:fs/promises';
 import { join, sep } from 'node:path';
 import { expect, test } from 'vitest';
 import { releasedFragment, releasedPath } from '../../e2e/released/unpack.ts';
-import { root, runExample } from '../space/examples.testing.ts';
-import { useSpaces } from '../space/spaces.testing.ts';
+import { driveExample, root, runExample } from '../space/examples.testing.ts';
+import { soon, useSpaces } from '../space/spaces.testing.ts';
 import { openWorkspace } from './index.ts';
 
 const { open, folderOf } = useSpaces();
@@ -39,4 +39,22 @@ test(
 test('the manual shows the bot as it is', async () => {
   const textOf = (path: string) => readFile(join(root, path), 'utf8');
   expect(await textOf('docs/workspace.md')).toContain(await textOf('examples/card-bot.ts'));
+});
+
+test('the bot follows its column through a renaming and a deletion', { tags: 'rest' }, async () => {
+  const space = await open('ana', { store: false });
+  const board = (await openWorkspace(space)).create('board', 'Jobs', { columns: ['To do', 'Done'] });
+  await driveExample('card-bot.ts', [space.link, 'Jobs'], async ({ stdin }) => {
+    async function add(expected: string): Promise<void> {
+      await space.whenDelivered();
+      stdin?.write('An alert\r\n');
+      const counts = () => board.toJSON().columns.map(({ title, cards }) => `${title} ${cards.length}`);
+      await expect.poll(counts, soon).toContain(expected);
+    }
+    await add('To do 1');
+    board.renameColumn('To do', 'Inbox');
+    await add('Inbox 2');
+    board.deleteColumn('Inbox');
+    await add('To do 1');
+  });
 });

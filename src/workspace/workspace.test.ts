@@ -236,3 +236,18 @@ test('a mistake is named, and changes nothing', async () => {
   expect(all()).toBe(before);
   await expect(openWorkspace(Promise.resolve() as never)).rejects.toThrow('await openSpace()');
 });
+
+test('an item is found by the title that it was added with, however accents and spaces are written', async () => {
+  const [workspace] = await open('Ana');
+  const sheet = workspace.create('bookings', ' Café\r');
+  for (const title of [' Café\r', 'Cafe\u0301']) expect(workspace.open('bookings', title)).toBe(sheet);
+  sheet.addSlot('Dinghy', { time });
+  await sheet.request('Dinghy');
+  expect(sheet.toJSON().slots[0]?.bookings).toHaveLength(1);
+  sheet.addSlot('Dinghy', { time: { ...time, end: '2098-06-14T15:00:00Z' } });
+  await expect(sheet.book('Dinghy')).rejects.toMatchObject({ reason: 'ambiguous' });
+  const poll = workspace.create('poll', 'When?');
+  poll.addAnswer('Lunch', time);
+  poll.vote('Lunch');
+  expect(poll.toJSON().answers[0]?.count).toBe(1);
+});

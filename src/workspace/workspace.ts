@@ -4,7 +4,7 @@ import type { OpId } from '../crdt/context.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { Space } from '../space/space.ts';
 import { cleanTitle } from '../ui/values.ts';
-import { checkKeys, checkOneOf, checkText, checkTexts, pick } from './arguments.ts';
+import { checkKeys, checkOneOf, checkText, checkTexts, comparableTitle, pick } from './arguments.ts';
 import { WorkspaceContext } from './context.ts';
 import { BoardHandle } from './handles/board.ts';
 import { shownTitle } from './handles/document.ts';
@@ -125,7 +125,9 @@ function ensureFolder(catalogue: Document, path: readonly string[]): OpId | unde
   let folder: OpId | undefined;
   for (const title of path.map(cleanTitle))
     folder =
-      tree.children(folder).find(id => tree.get(id, 'title') === title) ??
+      tree
+        .children(folder)
+        .find(id => comparableTitle(cleanTitle(tree.get(id, 'title'))) === comparableTitle(title)) ??
       addFolder(catalogue, title, folder);
   return folder;
 }

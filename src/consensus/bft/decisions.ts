@@ -2,6 +2,7 @@
  * What a member of either Byzantine engine has on disk: decisions, each with the signatures that
  * prove it to anybody, and a snapshot in place of the older ones.
  */
+import { checkType } from '../../base/arguments.ts';
 import { assert } from '../../base/assert.ts';
 import { Machine } from '../machine/machine.ts';
 import type { MemberId } from '../member.ts';
@@ -96,6 +97,7 @@ export function changeDecisions(log: DecisionLog, { decided, kept }: DecisionCha
 
 /** The state with which all of a group's first voters begin. */
 export function foundingSnapshot(voters: readonly MemberId[]): Snapshot {
+  for (const voter of voters) checkType('a voter', voter, 'number');
   assert(voters.length > 0, 'somebody votes');
   const machine = new Machine();
   machine.apply(1, new Uint8Array(0));

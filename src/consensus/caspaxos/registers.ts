@@ -5,6 +5,7 @@
  * Inputs in, effects out, as a driver: no timer, no promise. After each input `pass` is due at
  * `nextTickMs`. SPEC.md numbers the rules.
  */
+import { checkBytes, checkType } from '../../base/arguments.ts';
 import { assert } from '../../base/assert.ts';
 import { utf8 } from '../../base/bytes.ts';
 import type { Random } from '../../base/ports.ts';
@@ -89,6 +90,9 @@ export class Registers {
   }
 
   ask(request: number, ask: RegisterAsk): readonly RegistersEffect[] {
+    assert(['read', 'write'].includes(ask.type), `a request is read or write; got ${ask.type}`);
+    checkType('a key', ask.key, 'string');
+    if (ask.type === 'write') checkBytes('a value', ask.value);
     assert(utf8(ask.key).length <= keyBytesMax, 'the name of a register is short');
     assert(ask.type === 'read' || ask.value.length <= registerBytesMax, 'a register holds little');
     const asking = this.#askings.get(ask.key) ?? this.#newAsking(ask.key);

@@ -13,6 +13,7 @@
  * that slept has heard nothing, and should hear who leads before it concludes anything from the
  * silence. A leader tells the machine how much time passed while it led (`advance`).
  */
+import { checkType } from '../../base/arguments.ts';
 import { assert } from '../../base/assert.ts';
 import { concatBytes } from '../../base/bytes.ts';
 import { Writer } from '../../base/codec.ts';
@@ -137,6 +138,8 @@ export class EngineDriver<Change, E extends Engine<Change>, Own = never> {
     nowMs: number,
   ) {
     const { id, random } = config;
+    checkType('nowMs', nowMs, 'number');
+    for (const name of ['id', 'tickMs', 'electionTicks'] as const) checkType(name, config[name], 'number');
     this.id = id;
     this.#config = config;
     this.#epoch = new Writer().varUint(config.epoch ?? 0).finish();
@@ -190,6 +193,7 @@ export class EngineDriver<Change, E extends Engine<Change>, Own = never> {
   }
   /** Time has passed, by the monotonic clock. */
   pass(nowMs: number): readonly EngineDriverEffect<Change, Own>[] {
+    checkType('nowMs', nowMs, 'number');
     const { tickMs, electionTicks } = this.#config;
     this.#nowMs = Math.max(this.#nowMs, nowMs);
     this.#beginTelling();

@@ -6,6 +6,7 @@
  * Everything that a member applies comes as an `Entry`. Time comes as an entry too: if a machine
  * looked at a clock, members would differ.
  */
+import { checkBytes, checkType } from '../../base/arguments.ts';
 import { assert } from '../../base/assert.ts';
 import type { MemberId } from '../member.ts';
 
@@ -142,6 +143,10 @@ export function transaction(
   operations: readonly Operation[],
   otherwise: readonly Operation[] = [],
 ): Transaction {
+  for (const item of [...comparisons, ...operations, ...otherwise]) {
+    if ('key' in item) checkType('a key', item.key, 'string');
+    if ('value' in item) checkBytes('a value', item.value);
+  }
   for (const side of [operations, otherwise]) {
     const written = side.filter(({ type }) => type !== 'get').map(({ key }) => key);
     assert(new Set(written).size === written.length, 'a transaction writes a key once');

@@ -1,4 +1,5 @@
 /** A member of a group that Multi-Paxos orders: the driver of all engines, and who votes. */
+import { checkType } from '../../base/arguments.ts';
 import { assert } from '../../base/assert.ts';
 import { EngineDriver, type EngineDriverConfig, type EngineKind } from '../driver/driver.ts';
 import type { EngineDriverEffect } from '../driver/effects.ts';
@@ -49,6 +50,7 @@ const windowDefault = 1024;
 
 /** The store of a group's first voters: they begin with the same state, and nothing is promised. */
 export function foundingSlots(voters: readonly MemberId[], window: number = windowDefault): StoredSlots {
+  for (const voter of voters) checkType('a voter', voter, 'number');
   assert(window > 0 && voters.length > 0, 'somebody votes, and some slot may be sent out');
   const machine = new Machine();
   machine.apply(1, new Uint8Array(0));

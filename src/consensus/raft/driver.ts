@@ -1,4 +1,5 @@
 /** A member of a group that Raft orders: the driver of all engines, and what Raft alone can do. */
+import { checkType } from '../../base/arguments.ts';
 import type { Clock } from '../../base/ports.ts';
 import { EngineDriver, type EngineDriverConfig, type EngineKind } from '../driver/driver.ts';
 import type { EngineDriverEffect } from '../driver/effects.ts';
@@ -78,6 +79,7 @@ export class Driver extends EngineDriver<LogChange, RaftEngine> {
 
 /** The store of a group's first voters: all begin with the same entry, and nobody has voted. */
 export function foundingLog(voters: readonly MemberId[], machine = new Machine()): StoredLog {
+  for (const voter of voters) checkType('a voter', voter, 'number');
   machine.apply(1, new Uint8Array(0));
   const incoming = [...voters].sort((a, b) => a - b);
   const configuration = { incoming, outgoing: [], learners: [], learnersNext: [], autoLeave: false };

@@ -1,4 +1,5 @@
 /** A member of a group that Zab orders: the driver of all engines, and who votes. */
+import { checkType } from '../../base/arguments.ts';
 import { assert } from '../../base/assert.ts';
 import { EngineDriver, type EngineDriverConfig, type EngineKind } from '../driver/driver.ts';
 import type { EngineDriverEffect } from '../driver/effects.ts';
@@ -25,6 +26,7 @@ export class ZabDriver extends EngineDriver<HistoryChange, ZabEngine> {
     readonly result: ProposeResult;
     readonly effects: readonly ZabDriverEffect[];
   } {
+    for (const voter of voters) checkType('a voter', voter, 'number');
     assert(voters.length > 0, 'somebody votes');
     const result = this.engine.changeVoters(voters);
     return { result, effects: this.work() };
@@ -33,6 +35,7 @@ export class ZabDriver extends EngineDriver<HistoryChange, ZabEngine> {
 
 /** The store of a group's first voters: they begin with the same state, and no epoch. */
 export function foundingHistory(voters: readonly MemberId[]): StoredHistory {
+  for (const voter of voters) checkType('a voter', voter, 'number');
   assert(voters.length > 0, 'somebody votes');
   const machine = new Machine();
   machine.apply(1, new Uint8Array(0));

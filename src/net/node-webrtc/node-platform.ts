@@ -6,11 +6,9 @@
 import { cleanup } from 'node-datachannel';
 import polyfill from 'node-datachannel/polyfill';
 import SimplePeer from 'simple-peer';
-import { WebSocket as NodeWebSocket } from 'ws';
-import { signalingTextBytesMax } from '../signaling.ts';
 import type { Platform } from '../webrtc/platform.ts';
-import { sayingFirst } from '../webrtc/saying-first.ts';
 import { farewellsSaid, NodePeerConnection } from './peer-connection.ts';
+import { relayPlatform } from './relay-platform.ts';
 
 /** The polyfill's types differ from the DOM's only in their names. */
 const wrtc = { ...polyfill, RTCPeerConnection: NodePeerConnection } as unknown as Exclude<
@@ -20,13 +18,7 @@ const wrtc = { ...polyfill, RTCPeerConnection: NodePeerConnection } as unknown a
 
 export const nodePlatform: Platform = {
   makePeer: options => new SimplePeer({ ...options, wrtc }),
-  openSocket: (url, first) => {
-    const options = { perMessageDeflate: false, maxPayload: signalingTextBytesMax, followRedirects: false };
-    const socket = new NodeWebSocket(url, options);
-    // Without a listener the error would be thrown. `close` reports it anyway.
-    socket.on('error', () => undefined);
-    return sayingFirst(socket as unknown as WebSocket, first);
-  },
+  openSocket: relayPlatform.openSocket,
 };
 
 /** Ends libdatachannel's threads, so the process can end by itself. Close every mesh first. */

@@ -36,6 +36,7 @@ export class NodePeerConnection extends polyfill.RTCPeerConnection {
   #closed = false;
 
   constructor(configuration: RTCConfiguration = {}) {
+    warnOfUnusableTurn(configuration);
     const native = new PeerConnection(`peerloom-${String(++connections)}`, {
       iceServers: iceServersOf(configuration),
       iceTransportPolicy: configuration.iceTransportPolicy ?? 'all',
@@ -106,5 +107,19 @@ function iceServersOf({ iceServers = [] }: RTCConfiguration): string[] {
       const user = `${encodeURIComponent(username)}:${encodeURIComponent(credential)}`;
       return `${scheme}:${user}@${rest.join(':')}`;
     }),
+  );
+}
+
+let hasWarned = false;
+
+/** libdatachannel skips TURN over TCP and TLS without an error (its issue 1484). */
+function warnOfUnusableTurn({ iceServers = [] }: RTCConfiguration): void {
+  const unusable = iceServers.flatMap(({ urls }) => urls).filter(url => /^turns:|transport=tcp/i.test(url));
+  if (hasWarned || unusable.length === 0) return;
+  hasWarned = true;
+  process.emitWarning(
+    `Node cannot use TURN over TCP or TLS (${unusable.join(', ')}). ` +
+      "Where UDP does not get through, links go through the signaling server's relay.",
+    { code: 'PEERLOOM_TURN' },
   );
 }

@@ -1,5 +1,7 @@
 /** Relayed links in Node, between ends that have no WebRTC at all, through the real server. */
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { once } from 'node:events';
+import { createServer, type AddressInfo } from 'node:net';
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { Harness } from '../../../signaling-server/harness.ts';
 import type { SignalingServer } from '../../../signaling-server/server.ts';
 import { fromBase64Url, toHex, utf8 } from '../../base/bytes.ts';
@@ -11,7 +13,7 @@ import { relayInThread } from '../webrtc/relay/in-thread.ts';
 import { KeyExchange } from '../webrtc/relay/key-exchange.ts';
 import { probeRelay } from '../webrtc/relay/probe.ts';
 import { newIdentity, newSpace } from '../webrtc/space.testing.ts';
-import { nodePlatform } from './node-platform.ts';
+import { endNodeWebRtc, nodePlatform } from './node-platform.ts';
 
 const harness = new Harness({ withoutStun: true });
 const urlOf = ({ port }: SignalingServer): string => `ws://127.0.0.1:${String(port)}/signal`;
@@ -19,6 +21,7 @@ let server: SignalingServer;
 beforeAll(async () => {
   server = await harness.started();
 });
+afterAll(endNodeWebRtc);
 afterAll(() => harness.stop());
 
 /** `onTheWay`: what the server gets instead of each text that goes to the relay. */
@@ -205,4 +208,26 @@ test('[NET166] the code of the relay is asked for again if it did not load', { t
     asked++ === 0 ? Promise.reject(new Error('offline')) : Promise.resolve(relayInThread(nodePlatform));
   await until((await pair({ ...at, relay: { load, patienceMs: 0 } })).isUp);
   expect([counted('relay did not load'), asked]).toEqual([1, 3]);
+});
+
+test('TURN over TCP or TLS is never contacted: one warning says so, and the relay carries the link', async () => {
+  const contacted = vi.fn();
+  const turn = createServer(contacted).listen(0, '127.0.0.1');
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => {
+    turn.close();
+    warn.mockRestore();
+  });
+  await once(turn, 'listening');
+  const address = `127.0.0.1:${(turn.address() as AddressInfo).port}`;
+  const iceServers = [
+    { urls: [`turn:${address}?transport=tcp`, `turns:${address}`], username: 'a', credential: 'b' },
+  ];
+  const makePeer: Platform['makePeer'] = options =>
+    nodePlatform.makePeer({ ...options, config: { iceServers, iceTransportPolicy: 'relay' } });
+  const { isUp, route } = await pair({ ...place([server]), platform: { ...nodePlatform, makePeer } });
+  await until(isUp);
+  expect(route()).toBe('relayed');
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(address), { code: 'PEERLOOM_TURN' });
+  expect(contacted).not.toHaveBeenCalled();
 });

@@ -1,7 +1,7 @@
 /** Opens a runtime in Node, with a folder as its disk: for the library and for always-on copies. */
 import { join } from 'node:path';
 import type { LockedLink } from '../../base/space-keys.ts';
-import { nodePlatform } from '../../net/node-webrtc/node-platform.ts';
+import { relayPlatform } from '../../net/node-webrtc/relay-platform.ts';
 import { Running } from '../files/running.ts';
 import { spaceIdOf } from '../locks/opening.ts';
 import { newSecret } from '../new-secret.ts';
@@ -21,6 +21,7 @@ import { LevelStore } from './level-store.ts';
 import { mailboxNotesIn } from './mailbox-notes.ts';
 import { loadOwn } from './original.ts';
 import { processPlatform } from './process-platform.ts';
+import { loadWebRtc } from './webrtc.ts';
 
 export interface FolderOptions extends Pick<NetworkConfig, 'signalingUrls' | 'connect'> {
   /** From the space's link; without one a new space begins. A stored keyring overrides it. */
@@ -48,6 +49,7 @@ export async function openFolder(
   { secret: given, locked, signalingUrls, dataDir, offline = false, moved = false, connect }: FolderOptions,
   options: RuntimeOptions,
 ): Promise<OpenedFolder> {
+  const webRtc = (await loadWebRtc())?.nodePlatform ?? relayPlatform;
   const device = webDevice(await openDevice(dataDir));
   const secret = given ?? (await newSecret(device.deviceKey));
   const spaceId = spaceIdOf({ secret, locked });
@@ -88,7 +90,7 @@ export async function openFolder(
       ...processPlatform(options.replica.role === 'always-on'),
       device,
       disk,
-      network: webNetwork({ webRtc: nodePlatform, signalingUrls: offline ? [] : signalingUrls, connect }),
+      network: webNetwork({ webRtc, signalingUrls: offline ? [] : signalingUrls, connect }),
       load: adaptersIn(dataDir),
     };
     const runtime = await SpaceRuntime.open({ platform, initial }, { ...options, trustsLinks: true });

@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import type { SpaceId } from '../../base/ids.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { keepFile } from './device.ts';
+import { parseSealedJson, sealJson } from './sealed-json.ts';
 
 /** The file is left as it is: without it the device would go back into a room that it has left. */
 export class KeyringUnreadable extends Error {
@@ -44,7 +45,7 @@ export class KeyringFile {
       const text = JSON.stringify(keyring);
       if (text === JSON.stringify(this.#keyring)) return keyring;
       await mkdir(dirname(this.#file), { recursive: true, mode: 0o700 });
-      await keepFile(this.#file, text);
+      await keepFile(this.#file, sealJson(text));
       return (this.#keyring = keyring);
     });
     this.#writing = written.catch(() => undefined);
@@ -59,12 +60,12 @@ export class KeyringFile {
 
 function keyringOf(text: string, file: string): Keyring {
   try {
-    const keyring = JSON.parse(text) as Keyring;
+    const keyring = parseSealedJson(text) as Keyring;
     const { version, records, rooms, declined } = keyring;
     if ((version as number) === 1 && [records, rooms, declined].every(list => Array.isArray(list)))
       return keyring;
   } catch {
     // Told below.
   }
-  throw new KeyringUnreadable(`${file} holds no keyring of this version`);
+  throw new KeyringUnreadable(`${file} is damaged, or holds no keyring of this version`);
 }

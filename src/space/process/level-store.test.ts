@@ -1,14 +1,4 @@
-import { execFileSync } from 'node:child_process';
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statfsSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statfsSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -16,6 +6,7 @@ import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { storeSuite } from '../../storage/store-suite.ts';
 import type { StoredBatch } from '../../storage/store.ts';
+import { smallDisk } from './disk-fault-suite.ts';
 import { LevelStore } from './level-store.ts';
 import { levelValues } from './level-values.testing.ts';
 
@@ -99,25 +90,11 @@ test(
   },
 );
 
-/** A separate file system of a few megabytes; undefined if none can be mounted. */
-function smallDisk(megabytes: number): { folder: string; remove(): void } | undefined {
-  const folder = join(root, `disk-${String(folders++)}`);
-  mkdirSync(folder);
-  try {
-    execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${String(megabytes)}m`, 'tmpfs', folder], {
-      stdio: 'ignore',
-    });
-  } catch {
-    return undefined;
-  }
-  return { folder, remove: () => execFileSync('umount', ['-l', folder]) };
-}
-
 test(
   '[STORE14] a disk that is full: nothing acknowledged is lost, and it goes on when there is room',
   { tags: 'rest' },
   async context => {
-    const disk = smallDisk(4);
+    const disk = smallDisk(join(root, 'disk'), 4);
     if (disk === undefined) {
       context.skip('no file system may be mounted here');
       return;

@@ -4,17 +4,19 @@ import { join } from 'node:path';
 import type { SpaceId } from '../../base/ids.ts';
 import { keepFile } from './device.ts';
 import { unlessMissing } from './durable-files.ts';
+import { isDamagedJson, sealJson } from './sealed-json.ts';
 
 /** Call one method at a time. */
 export function mailboxNotesIn(dataDir: string, spaceId: SpaceId) {
   // LevelDB leaves foreign names in its folder alone.
   const file = join(dataDir, 'spaces', spaceId, 'mailbox.json');
-  const read = (): Promise<string | undefined> => readFile(file, 'utf8').catch(unlessMissing);
+  const read = (): Promise<string | undefined> =>
+    readFile(file, 'utf8').then(text => (isDamagedJson(text) ? undefined : text.trimEnd()), unlessMissing);
   return {
     read,
     update: async (change: (text: string | undefined) => string): Promise<string> => {
       const text = change(await read());
-      await keepFile(file, text);
+      await keepFile(file, sealJson(text));
       return text;
     },
   };

@@ -2,6 +2,7 @@
  * A cluster member's folder. LevelDB takes a damaged record at the end of its log for an interrupted
  * write, and drops it. A member would then forget what it has promised, so a file counts the commits.
  */
+import { existsSync } from 'node:fs';
 import { open, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { deserialize } from 'node:v8';
@@ -9,6 +10,7 @@ import { utf8 } from '../../base/bytes.ts';
 import type { MemberStorage } from '../../storage/member-storage.ts';
 import { openRecord, sealRecord } from '../../storage/records.ts';
 import { syncFolder, unlessMissing, writeDurably } from './durable-files.ts';
+import { verifyLevelFiles } from './level-checksums.ts';
 import type { LevelStore } from './level-store.ts';
 
 const witnessName = 'COMMITS';
@@ -22,6 +24,7 @@ const legacyRanges = [
 export async function openMemberStorage(dataDir: string, name: string): Promise<MemberStorage | undefined> {
   const { LevelStore, StoreBusy } = await import('./level-store.ts');
   const folder = join(dataDir, 'clusters', name);
+  if (!existsSync(join(folder, witnessName))) await verifyLevelFiles(folder);
   const store = await LevelStore.open(folder, undefined, 'reject').catch((error: unknown) => {
     if (error instanceof StoreBusy) return undefined;
     throw error;

@@ -75,6 +75,8 @@ export class MailboxService implements Mailbox, Service {
   #failure: MailboxFailure | undefined;
   #failures = 0;
   #isFetched = false;
+  /** The replica into which the last fetch went. A new key brings another, with another mailbox. */
+  #fetchedInto: Replica | undefined;
   /** Somebody waits for the next exchange, so it checks the mailboxes of all earlier keys. */
   #checksAll = false;
   /** Switched off here: the others must still learn that from the mailbox. */
@@ -158,6 +160,15 @@ export class MailboxService implements Mailbox, Service {
     if (opened?.replica !== this.#runtime.replica || opened.handover.state === 'pending') return false;
     if (!opened.files.isDelivered(own => opened.exchange.holds(own))) return false;
     return this.#failure !== 'not-offered' && this.#failure !== 'locked' && opened.exchange.holds(clock);
+  }
+
+  /** This copy has all that the mailbox of the space's present key held at the last fetch. */
+  get isCaughtUp(): boolean {
+    const { replica, locks } = this.#runtime;
+    if (!this.#isOn || !this.#isFetched || this.#fetchedInto !== replica) return false;
+    // A newcomer that found the mailbox empty may have switched it on itself.
+    const hasContent = replica.status().devices.length > 0;
+    return hasContent && !locks.isRemoved && !locks.state.isMoving && !this.#derive().isIncomplete;
   }
 
   /** The mailbox is on and answers, and has yet to acknowledge changes that were made here. */
@@ -321,6 +332,7 @@ export class MailboxService implements Mailbox, Service {
     const [{ replica, exchange, keys }, checksAll] = [opened, this.#checksAll];
     let failure = await this.#fetch(exchange);
     this.#isFetched = failure === undefined;
+    this.#fetchedInto = replica;
     if (failure === undefined && this.#options.isOnByDefault && this.#entry === undefined) this.setOn(true);
     if (failure === undefined && this.#mayPut) await this.#handOver(opened);
     if (failure === undefined && this.#uploads) {

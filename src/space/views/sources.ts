@@ -26,7 +26,7 @@ export function documentSource<State>(document: Observable<State>): Source<State
 }
 
 export function statusSource(space: Space): Source<SpaceStatus> {
-  return { subscribe: notify => space.onStatus(notify), get: () => space.status };
+  return { subscribe: notify => space.watchStatus(notify), get: () => space.status };
 }
 
 export function presenceSource({ presence }: Space): Source<readonly Present[]> {

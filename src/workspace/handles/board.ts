@@ -7,6 +7,7 @@ import {
   checkText,
   checkTexts,
   checkWhole,
+  comparableTitle,
   isCalendarDay,
   pick,
 } from '../arguments.ts';
@@ -189,7 +190,7 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
     const [member, namesake] = this.context
       .directory()
       .everyone()
-      .filter(person => person.name === name);
+      .filter(person => comparableTitle(person.name) === comparableTitle(name));
     return member !== undefined && namesake === undefined ? member : { name, colour: 1 };
   }
   #column(reference: string): Item {

@@ -6,8 +6,11 @@ import { openMemberStorage } from '../../space/process/member-storage.ts';
 import { MemberDisk } from './member-disk.ts';
 
 const [dataDir = '', step] = process.argv.slice(2);
+/** Garbage collection would close their files. */
+const opened = new Set<unknown>();
 for (const name of readdirSync(join(dataDir, 'clusters'))) {
   const storage = (await openMemberStorage(dataDir, name))!;
+  opened.add(storage);
   await new Promise<void>(reached => {
     const hang = () => new Promise<never>(() => reached());
     if (step === 'commit') storage.store.commit = hang;

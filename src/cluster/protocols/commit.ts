@@ -13,7 +13,7 @@ import {
   type CommitRecord,
   type Decision,
 } from '../../consensus/commit/journal.ts';
-import type { TransactionId } from '../../consensus/commit/messages.ts';
+import { coordinatorOf, type TransactionId } from '../../consensus/commit/messages.ts';
 import { keyBytesMax } from '../../replication/wire.ts';
 import type { CallOptions, CommitStore } from '../api.ts';
 import { Journal } from '../disk/journal.ts';
@@ -83,9 +83,10 @@ export function commitStore(host: Host, phases: 2 | 3): Running<CommitStore> {
   async function prepare(id: TransactionId, writes: Map<string, Uint8Array>): Promise<void> {
     const { core, runner } = participant;
     const holders = () => [...writes.keys()].flatMap(holdersOf);
-    await host
-      .until(() => holders().length === 0, AbortSignal.timeout(Math.ceil(timeoutMs / 4)))
-      .catch(() => undefined);
+    // One coordinator's writes of a key take turns, so its earlier one is decided and cannot deadlock.
+    const isOwnLock = holders().every(holder => coordinatorOf(holder) === coordinatorOf(id));
+    const waitMs = isOwnLock ? 2 * timeoutMs : Math.ceil(timeoutMs / 4);
+    await host.until(() => holders().length === 0, AbortSignal.timeout(waitMs)).catch(() => undefined);
     host.guard(() => {
       if (core.status(id)?.state !== 'working') return;
       if (holders().length === 0) locks.set(id, writes);

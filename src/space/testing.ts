@@ -63,7 +63,7 @@ export class TestNetwork {
    * `partition(['ana'])` isolates one device.
    */
   partition(...groups: readonly (readonly string[])[]): void {
-    if (!groups.every(group => Array.isArray(group)))
+    if (groups.some(group => !Array.isArray(group)))
       throw new TypeError("partition() takes arrays of names, such as partition(['ana'], ['bo'])");
     const unknown = groups.flat().find(device => !this.#devices.has(device));
     if (unknown !== undefined) throw new RangeError(`no device "${unknown}" was opened on this network`);

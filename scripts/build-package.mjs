@@ -17,7 +17,11 @@ import { slimSimplePeer } from './build/slim-simple-peer.mjs';
 import { ROOT, binOf, run } from './run.mjs';
 import { ensureInstalled } from './setup.mjs';
 
-const COMMANDS = { peerloom: 'signaling-server/main.ts', 'peerloom-peer': 'headless/main.ts' };
+const COMMANDS = {
+  peerloom: 'signaling-server/main.ts',
+  'peerloom-peer': 'headless/main.ts',
+  check: 'src/coursework/main.ts',
+};
 /** By the names of package.json's `exports`: what runs everywhere, and what in Node alone. */
 const LIBRARIES = [
   'crdt/index',
@@ -109,6 +113,7 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
 export async function buildCommands(root = ROOT) {
   const entries = entriesOf(NODE_LIBRARIES);
   for (const [name, file] of Object.entries(COMMANDS)) entries[`node-${name}`] = file;
+  entries['node-check-worker'] = 'src/coursework/virtual/worker.ts';
   await bundle(entries, join(root, 'dist-lib'), { shared: 'node', forNode: true });
   writeCommands(root);
 }

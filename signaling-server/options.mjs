@@ -43,6 +43,7 @@ const plainCommand = isPackage ? 'peerloom' : 'npm start';
 export const usage = `${command} [options]
 
 Serves the Peerloom app, and helps browsers find each other.
+To test a node of a distributed systems course instead, see peerloom check --help.
 
   --port PORT             use another port than 8080 (or set PORT=9000)
   --host ADDRESS          listen on this address only; 127.0.0.1 means this computer alone

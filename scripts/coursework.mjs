@@ -1,0 +1,12 @@
+/** `peerloom check` in a clone, from its sources. The command's Worker starts here too. */
+import { isMainThread } from 'node:worker_threads';
+import { isWithoutTools, runBuilt } from './built.mjs';
+import { ensureInstalled } from './setup.mjs';
+import { runTypeScript } from './typescript.mjs';
+
+if (!isMainThread) await runTypeScript('src/coursework/virtual/worker.ts');
+else if (isWithoutTools()) await runBuilt('check');
+else {
+  await ensureInstalled();
+  await runTypeScript('src/coursework/main.ts');
+}

@@ -1,0 +1,117 @@
+/** Everything that the options and a seed decide about a run, as data, so that it can be shrunk. */
+import { SeededRandom } from '../base/random.ts';
+import { runPartitionsMax, type Partition } from '../experiment/node-run.ts';
+import type { Request } from './protocol.ts';
+import { workloads } from './workloads/workloads.ts';
+
+const tree = (children: number) => (low: number, high: number) => Math.floor((high - 1) / children) === low;
+
+/** Whether two of `count` nodes are neighbours, by their indexes. `low < high`. */
+export const topologies = {
+  grid(low: number, high: number, count: number) {
+    const width = Math.ceil(Math.sqrt(count));
+    return high - low === width || (high - low === 1 && high % width !== 0);
+  },
+  line: tree(1),
+  tree: tree(2),
+  tree2: tree(2),
+  tree3: tree(3),
+  tree4: tree(4),
+  total: () => true,
+};
+
+/** Each maps a uniform fraction to a multiple of the mean latency. */
+export const distributions = {
+  constant: () => 1,
+  uniform: (fraction: number) => 2 * fraction,
+  exponential: (fraction: number) => -Math.log(1 - fraction),
+};
+
+export interface Settings {
+  readonly workload: keyof typeof workloads;
+  readonly nodes: readonly string[];
+  readonly clients: number;
+  /** Requests a second, of all clients together. */
+  readonly rate: number;
+  readonly durationMs: number;
+  /** The quiet time between the last request or partition and the final requests. */
+  readonly recoveryMs: number;
+  readonly latencyMs: number;
+  readonly distribution: keyof typeof distributions;
+  readonly topology: keyof typeof topologies;
+  /** The mean length of a partition, and of the pause after it. Undefined: no partitions. */
+  readonly partitionMs: number | undefined;
+  /** The fraction of requests that must succeed. */
+  readonly availability: number;
+  /** How many messages a node may send in a second. */
+  readonly messageLimit: number;
+}
+
+/** Times count from the moment at which all nodes are initialized. */
+export interface Plan extends Settings {
+  readonly seed: number;
+  readonly requests: readonly { readonly atMs: number; readonly client: number; readonly body: Request }[];
+  readonly partitions: readonly Partition[];
+}
+
+export function neighboursOf({
+  nodes,
+  topology,
+}: Pick<Settings, 'nodes' | 'topology'>): Record<string, string[]> {
+  const areLinked = (a: number, b: number): boolean =>
+    a !== b && topologies[topology](Math.min(a, b), Math.max(a, b), nodes.length);
+  return Object.fromEntries(nodes.map((node, a) => [node, nodes.filter((_, b) => areLinked(a, b))]));
+}
+
+export function drawPlan(settings: Settings, seed: number): Plan {
+  const { workload, rate, durationMs, clients } = settings;
+  const random = new SeededRandom(`plan ${seed}`);
+  const times: number[] = [];
+  while (times.length < (rate * durationMs) / 1000) {
+    // A quarter of the requests coincide with another. Otherwise races would be rare on a fast network.
+    const shared = random.below(4) === 0 ? times.at(-1) : undefined;
+    times.push(shared ?? random.fraction() * durationMs);
+  }
+  const requests = times
+    .sort((a, b) => a - b)
+    .map((atMs, index) => ({
+      atMs,
+      client: random.below(clients),
+      body: workloads[workload].request(index, random),
+    }));
+  return { ...settings, seed, requests, partitions: drawPartitions(settings, random.split('partitions')) };
+}
+
+function drawPartitions({ nodes, partitionMs, durationMs }: Settings, random: SeededRandom): Partition[] {
+  const partitions: Partition[] = [];
+  if (partitionMs === undefined || nodes.length < 2) return partitions;
+  const interval = (): number => (0.5 + random.fraction()) * partitionMs;
+  // Even a short run has one.
+  let fromMs = Math.min(interval(), ((0.5 + random.fraction()) * durationMs) / 3);
+  while (fromMs < durationMs && partitions.length < runPartitionsMax) {
+    const side = [...nodes];
+    const size = 1 + random.below(Math.floor(nodes.length / 2));
+    while (side.length > size) side.splice(random.below(side.length), 1);
+    const untilMs = fromMs + interval();
+    partitions.push({ fromMs, untilMs, side });
+    fromMs = untilMs + interval();
+  }
+  return partitions;
+}
+
+/** Removes requests and partitions (ddmin, Zeller & Hildebrandt 2002), then idle time, while the plan `fails`. */
+export async function shrinkPlan(plan: Plan, fails: (candidate: Plan) => Promise<boolean>): Promise<Plan> {
+  let least = plan;
+  const attempt = async (change: Partial<Plan>): Promise<boolean> => {
+    const candidate = { ...least, ...change };
+    if (await fails(candidate)) least = candidate;
+    return least === candidate;
+  };
+  for (const list of ['requests', 'partitions'] as const)
+    for (let size = least[list].length; size > 0; size = Math.min(size >> 1, least[list].length))
+      for (let from = 0; from < least[list].length;)
+        if (!(await attempt({ [list]: least[list].toSpliced(from, size) }))) from += size;
+  const durationMs = Math.min(least.durationMs, (least.requests.at(-1)?.atMs ?? 0) + 1000);
+  await attempt({ durationMs, partitions: least.partitions.filter(({ fromMs }) => fromMs < durationMs) });
+  return least;
+}

@@ -462,6 +462,16 @@ module.exports = {
       'The page reads recordings: what it knows of a world came out of the Worker.',
     ),
     mayImport(
+      'coursework',
+      [
+        src('base'),
+        '^src/(consistency/index|sim/event-heap|experiment/node-run)\\.ts$',
+        '^scripts/kill-tree\\.mjs$',
+      ],
+      'A student’s node runs in Node only. The Lab shares nothing with the runner but the format of a recording.',
+      { node: true },
+    ),
+    mayImport(
       'headless',
       [
         src(
@@ -494,7 +504,7 @@ module.exports = {
         // Asked for by `--keep` alone.
         '^headless/(household|natives|options)\\.ts$',
         // The command ends with npm, and in a clone runs from its sources.
-        '^scripts/(start|with-npm)\\.mjs$',
+        '^scripts/(start|coursework|with-npm)\\.mjs$',
       ],
       'The server relays sealed signals, answers STUN and serves files: it knows the envelopes and nothing of what is inside.',
       { node: true },
@@ -561,7 +571,7 @@ module.exports = {
           '^src/space/testing\\.ts$',
           TEST,
           '^src/sim/(main\\.ts$|year/|locks/|mailbox/|packs/)',
-          '^src/space/process/',
+          '^src/(space/process|coursework)/',
         ],
       },
       to: { dependencyTypes: ['core'] },

@@ -8,14 +8,16 @@ import { once } from 'node:events';
 import { mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
 import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { releasedText } from '../e2e/released/unpack.ts';
 import { encodeLinkFragment } from '../src/base/space-keys.ts';
+import { describeWithData } from './conformance/data.ts';
 import { installPackage, npm } from './package/install.ts';
+import { whyMissing } from './programs.mjs';
 import { apiReports } from './reference.mjs';
 import { ROOT } from './run.mjs';
 
@@ -348,4 +350,48 @@ describe('its libraries', () => {
     expect(shown.length).toBeGreaterThanOrEqual(linesMin);
     expect(stdout.trim().split('\n').sort()).toEqual(shown.sort());
   }
+});
+
+test(
+  'peerloom check fails a faulty node, and one seed writes the same file twice',
+  { tags: 'rest' },
+  async () => {
+    const node = join(ROOT, 'examples/coursework/starters/gossip.mjs');
+    const args = ['check', node, '-w', 'broadcast', '--nemesis', 'partition', '--seed', '3'];
+    expect((await command('peerloom', ...args)).out).toMatch(/^FAILED.*seed 3\n\nLost message/);
+    const { code, out } = await command('peerloom', ...args, '--json', '--out', 'again.json');
+    expect(code).toBe(1);
+    expect(JSON.parse(out)).toMatchObject({ verdict: 'failed', failure: { kind: 'lost', seed: 3 } });
+    expect(readFileSync(join(home, 'again.json'), 'utf8')).toBe(
+      readFileSync(join(home, 'peerloom-run.json'), 'utf8'),
+    );
+    expect((await command('peerloom', 'check', node)).code).toBe(2);
+  },
+);
+
+describeWithData('peerloom check passes Maelstrom’s own nodes', 'maelstrom', data => {
+  test.for([
+    ['echo.js', 'echo'],
+    ['gossip.js', 'broadcast'],
+    ['crdt_gset.js', 'g-set'],
+  ] as const)('%s', { tags: 'rest' }, async ([file, workload]) => {
+    const { code, out } = await command(
+      'peerloom',
+      'check',
+      resolve(data, 'js', file),
+      '-w',
+      workload,
+      '--nemesis',
+      'partition',
+    );
+    expect(out).toMatch(/^PASSED.*20 seeds/);
+    expect(code).toBe(0);
+  });
+  test('raft.py', { tags: 'slow' }, async ({ skip }) => {
+    const missing = whyMissing('python3');
+    if (missing !== undefined) skip(missing);
+    const bin = `python3 "${resolve(data, 'python/raft.py')}"`;
+    const flags = '-w lin-kv --node-count 3 --time-limit 60 --nemesis partition'.split(' ');
+    expect((await command('peerloom', 'check', '--bin', bin, ...flags)).out).toMatch(/^PASSED/);
+  });
 });

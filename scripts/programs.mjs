@@ -22,6 +22,7 @@ const PROGRAMS = {
   nginx: ['nginx'],
   caddy: ['caddy'],
   'nats-server': ['nats-server'],
+  python3: ['python3'],
   openssl: ['openssl'],
   'webkit2gtk-driver': ['WebKitWebDriver'],
   xvfb: ['Xvfb'],

@@ -28,6 +28,12 @@ export const DEPENDANTS = [
     'e2e/writing-together.spec.ts',
   ],
   [/^src\/(?:lab|loom|experiment)\/|^lab\./, 'e2e/lab.spec.ts'],
+  [
+    /^(?:src|examples)\/coursework\//,
+    'src/coursework/check.test.ts',
+    'src/coursework/virtual/environment.test.ts',
+    'e2e/lab-run.spec.ts',
+  ],
   [/^src\/workspace\//, 'e2e/card-bot.spec.ts'],
   [/^headless\//, 'e2e/always-on.spec.ts'],
   [/^examples\/.*\.html$/, 'e2e/examples.spec.ts'],

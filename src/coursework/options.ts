@@ -114,15 +114,21 @@ export function parseOptions(args: readonly string[]): Options {
   }
 
   const program = programOf(positionals, values.bin);
+  const names =
+    values.nodes === undefined || /^\d+$/.test(values.nodes) ? undefined : values.nodes.split(/\s*,\s*/);
+  const count = integer(
+    names === undefined && values.nodes !== undefined ? 'nodes' : 'node-count',
+    5,
+    1,
+    runNodesMax,
+  );
   const { concurrency = '2n', nemesis, out } = values;
-  const nodes =
-    values.nodes?.split(/\s*,\s*/) ??
-    Array.from({ length: integer('node-count', 5, 1, runNodesMax) }, (_, at) => `n${at}`);
+  const nodes = names ?? Array.from({ length: count }, (_, at) => `n${at}`);
   if (
     nodes.length > Math.min(runNodesMax, new Set(nodes).size) ||
     !nodes.every(node => /^(?!c\d+$)[a-z]\w{0,20}$/i.test(node))
   )
-    refuse('nodes', 'distinct names such as n1,n2,n3 (for a number, use --node-count)');
+    refuse('nodes', 'a number, or distinct names such as n1,n2,n3');
   if (nemesis !== undefined && nemesis !== 'partition') refuse('nemesis', 'only "partition"');
   if (out !== undefined && statSync(dirname(out), { throwIfNoEntry: false })?.isDirectory() !== true)
     refuse('out', 'a file in a folder that exists');

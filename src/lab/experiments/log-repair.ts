@@ -8,7 +8,7 @@ const [ana, bo, cleo] = [0, 1, 2];
 export const story: Story = {
   id: 'log-repair',
   title: 'Raft: log replication and repair',
-  subtitle: 'The longest log loses',
+  subtitle: 'Three logs diverge',
   module: 'consensus',
   terms: ['Raft', 'Log replication', 'Log matching', 'Election restriction'],
   goal: 'Say which of two logs is more up to date, and repair a diverged log by the consistency check.',
@@ -21,7 +21,7 @@ export const story: Story = {
     },
     {
       atMs: 2800,
-      text: 'Once a majority has x, it is committed. That check gives *log matching*: two logs with the same term at one index are equal up to there.',
+      text: 'Checking the previous entry gives *log matching*: two logs with the same term at one index are equal up to there. Committing is a separate rule: x is committed once a majority has it.',
       highlight: /^stored/,
       sinceMs: 2200,
     },
@@ -123,6 +123,10 @@ export const story: Story = {
     {
       words: 'Ana does not lead again',
       isSo: recording => !isEver({ device: ana, kind: 'leads', fromMs: 3000 })(recording),
+    },
+    {
+      words: 'Ana’s candidacy for term 4 is no longer shown once she follows Cleo',
+      isSo: ({ bookings }) => bookings.some(({ words, untilMs }) => words === 'for term 4' && untilMs < 9400),
     },
     endsWith(/^Committed up to #5.*: #4 of term 2, #5 of term 2\.$/),
   ],

@@ -1,7 +1,8 @@
 /**
  * What the Lab's address says behind its `#`, which no server is told: nothing for the first story,
  * `/NAME` for a story and `/NAME/3` for its third scene, the same behind `/wall` for a projector, `/bugs`
- * and `/bugs/NAME` for what can be planted, `/lesson` for teachers, and else a moment of a run (link.ts).
+ * and `/bugs/NAME` for what can be planted, `/lesson` for teachers, `/run` for a student's recording,
+ * and else a moment of a run (link.ts).
  */
 export type Address =
   /** `scene` counts from 0. */
@@ -12,6 +13,7 @@ export type Address =
       readonly isOnWall: boolean;
     }
   | { readonly type: 'lesson' }
+  | { readonly type: 'run' }
   | { readonly type: 'bugs'; readonly name: string | undefined }
   | { readonly type: 'link'; readonly fragment: string; readonly isOnWall: boolean };
 
@@ -23,6 +25,7 @@ export function addressIn(hash: string): Address {
   const bugs = /^\/bugs(?:\/(.+))?$/.exec(fragment);
   if (bugs !== null) return { type: 'bugs', name: bugs[1] };
   if (fragment === '/lesson') return { type: 'lesson' };
+  if (fragment === '/run') return { type: 'run' };
   const [, wall, id, scene = '1'] = /^\/(wall(?:\/|$))?(.*?)(?:\/(\d+))?$/.exec(fragment) ?? [];
   return {
     type: 'story',

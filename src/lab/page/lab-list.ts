@@ -162,6 +162,7 @@ export class LabList extends LitElement {
         ${this.text.trim() === '' ? this.#all() : this.#found()}
         <p class="more">
           <a href="#/bugs" @click=${this.#close}>Plant a bug</a
+          ><a href="#/run" @click=${this.#close}>Your own node</a
           ><a href="#/lesson" @click=${this.#close}>For teachers</a>
         </p>
       </nav>`;

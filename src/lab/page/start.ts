@@ -123,6 +123,14 @@ export async function start(
       document.title = 'A lesson · Peerloom Lab';
       return;
     }
+    if (address.type === 'run') {
+      const mine = visit;
+      await import('./lab-run.ts');
+      if (mine !== visit) return;
+      root.replaceChildren(document.createElement('lab-run'));
+      document.title = 'Your own node · Peerloom Lab';
+      return;
+    }
     if (!page.isConnected) root.replaceChildren(page);
     if (address.type === 'bugs') await showBugs(address.name);
     const story =

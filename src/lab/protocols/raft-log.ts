@@ -51,6 +51,8 @@ export const protocol: Protocol<Uint8Array> = setup => {
     /** By index: is told the term of what is committed there. */
     const writes = new Map<number, (term: number) => void>();
     let ledTerm = 0;
+    /** The answer on display is “stand: for term N”, which is true only of a candidate. */
+    let showsCandidacy = false;
     function work(): void {
       while (raft.hasReady()) {
         const ready = raft.ready();
@@ -74,6 +76,10 @@ export const protocol: Protocol<Uint8Array> = setup => {
         }
         raft.advance();
       }
+      if (showsCandidacy && raft.status().role !== 'candidate') {
+        showsCandidacy = false;
+        host.clearAnswer();
+      }
       if (raft.isLeader && ledTerm < raft.term)
         host.note('leads', `leads in term ${(ledTerm = raft.term)}`, 'leader');
     }
@@ -91,7 +97,8 @@ export const protocol: Protocol<Uint8Array> = setup => {
       },
       ask(request, reply) {
         const [{ term, isLeader }, value] = [raft, /^write ([a-z])$/.exec(request)?.[1]];
-        if (request === 'stand' && !isLeader) {
+        showsCandidacy = request === 'stand' && !isLeader;
+        if (showsCandidacy) {
           raft.campaign();
           reply('ok', `for term ${raft.term}`);
         } else if (value !== undefined && isLeader) {

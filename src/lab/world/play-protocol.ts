@@ -89,6 +89,7 @@ class ProtocolWorld<Message> implements PlayedEngine, Clients {
       },
       after: (ms, run) => host.after(ms, run),
       write: (change, done) => host.write(change, done),
+      clearAnswer: () => this.#bookings.shows(device, this.#nowMs, new Map()),
       note: (kind, words, label) => host.note({ kind, words, ...(label === undefined ? {} : { label }) }),
     };
   }

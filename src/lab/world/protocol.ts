@@ -28,6 +28,8 @@ export interface Host<Message> {
   write(change: () => void, done: () => void): void;
   /** An event on the Loom. `label` is the word beside it. */
   note(kind: Knot['kind'], words: string, label?: string): void;
+  /** Stops showing the answer to this device's last request, once it is out of date. */
+  clearAnswer(): void;
 }
 
 /** `ok` and `failed` are answers; `unknown` is a request that timed out or is in doubt. */

@@ -84,6 +84,7 @@ test.each([
 test.each([
   ['a proxy to the service', 'lin-kv --nemesis partition', proxyTo('lin-kv')],
   ['seq-kv with a write before each read', 'g-counter', counterOn('seq-kv', `await call('seq-kv', { type: 'write', key: 'x', value: Math.random() })`)],
+  ['an outage at the final read', 'g-counter --node-count 1', `let value = 0; on('add', ({ delta }) => { value += delta; }); on('read', () => performance.now() < 15000 ? error(11) : { value });`],
   ['the timestamp oracle', 'unique-ids', `on('generate', async () => ({ id: (await call('lin-tso', { type: 'ts' })).ts }));`],
   ['an unacknowledged add', 'pn-counter --node-count 1', `let value = 0, n = 0; on('read', () => ({ value })); on('add', ({ delta }) => { value += delta; if (n++ % 2) return error(13); });`],
   ['a 64-bit counter', 'unique-ids --node-count 1', `let id = 2n ** 62n; const { log } = console; console.log = line => log(line.replace('"ID"', id++)); on('generate', () => ({ id: 'ID' }));`],

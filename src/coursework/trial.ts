@@ -10,7 +10,9 @@ import { failureAt, isOk, type Call, type Workload } from './workloads/workload.
 import { workloads } from './workloads/workloads.ts';
 
 const setupTimeoutMs = 10_000;
+/** The attempts at a final request outlast an election. */
 const finalAttempts = 3;
+const finalPauseMs = 3000;
 /** Not 1, so that a constant or the node's own counter in `in_reply_to` cannot be right by accident. */
 const firstMessageId = 101;
 
@@ -28,8 +30,9 @@ export class Trial {
   readonly #workload: Workload;
   readonly #timeoutMs: number;
   readonly #calls: Call[] = [];
-  readonly #clients: Client[] = [];
-  #hasAskedFinally = false;
+  #clientCount = 0;
+  /** Nodes that have served their final request, or used up their attempts. */
+  #finishedCount = 0;
 
   constructor(network: Network) {
     const { plan } = network;
@@ -45,13 +48,11 @@ export class Trial {
 
   get isOver(): boolean {
     if (this.#network.failure !== undefined) return true;
-    return this.#hasAskedFinally && !this.#clients.some(({ isBusy }) => isBusy);
+    return this.#finishedCount === this.#network.plan.nodes.length;
   }
 
   #newClient(node: string, messageId = firstMessageId): Client {
-    const client = new Client(this.#network, `c${this.#clients.length}`, node, messageId);
-    this.#clients.push(client);
-    return client;
+    return new Client(this.#network, `c${this.#clientCount++}`, node, messageId);
   }
 
   /** Goes on with `next` once every node has acknowledged its request. */
@@ -94,7 +95,6 @@ export class Trial {
       if (clients.some(({ isBusy }) => isBusy)) return network.schedule(100, recover);
       network.schedule(this.#workload.isLocal === true ? 0 : plan.recoveryMs, () => {
         for (const node of nodes) this.#askFinally(this.#newClient(node), finalAttempts);
-        this.#hasAskedFinally = true;
       });
     };
     network.schedule(durationMs, recover);
@@ -103,7 +103,8 @@ export class Trial {
   #askFinally(client: Client, attempts: number): void {
     client.call(this.#workload.finalRequest, this.#timeoutMs, call => {
       this.#calls.push({ ...call, isFinal: true });
-      if (attempts > 1 && !succeeded(this.#workload, call)) this.#askFinally(client, attempts - 1);
+      if (attempts === 1 || succeeded(this.#workload, call)) this.#finishedCount++;
+      else this.#network.schedule(finalPauseMs, () => this.#askFinally(client, attempts - 1));
     });
   }
 

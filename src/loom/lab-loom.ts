@@ -38,6 +38,7 @@ export class LabLoom extends LitElement {
   @property({ type: Number }) ms = 0;
   @property({ type: Number }) seenMs = 0;
   @property({ type: Boolean }) flat = false;
+  @property({ type: Number }) zoom = 1;
   @property({ attribute: false }) kinds: ReadonlySet<MessageKind> = new Set();
   @property({ attribute: false }) lit: ReadonlySet<unknown> | undefined;
   @property({ attribute: false }) other: PreviousRun | undefined;
@@ -63,6 +64,7 @@ export class LabLoom extends LitElement {
     const { timeline, ms, seenMs, kinds, lit, hovered = this.reached, other } = this;
     return {
       isFlat: this.flat,
+      zoom: this.zoom,
       timeline,
       ms,
       seenMs,

@@ -157,8 +157,9 @@ function drawAxis(context: CanvasRenderingContext2D, { height, colours }: LoomSc
   const { lens } = scale;
   const lensX = (lens.fromX + lens.toX) / 2;
   const lensWordsPx = lens.toX - lens.fromX < 130 ? 0 : 68;
-  if (lensWordsPx > 0)
-    context.fillText(`${((lens.toMs - lens.fromMs) / 1000).toFixed(1)} s, enlarged`, lensX, y);
+  const lensMs = lens.toMs - lens.fromMs;
+  const span = lensMs < 100 ? `${lensMs.toFixed(0)} ms` : `${(lensMs / 1000).toFixed(1)} s`;
+  if (lensWordsPx > 0) context.fillText(`${span}, enlarged`, lensX, y);
   let freeFrom = 0;
   for (let second = Math.ceil(scale.beginsMs / 1000); second * 1000 <= scale.endsMs; second++) {
     const x = scale.xOf(second * 1000);

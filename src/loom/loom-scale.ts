@@ -28,18 +28,19 @@ export class LoomScale {
   /** Before the lens, its two halves, and after it. */
   readonly spans: readonly [Span, Span, Span, Span];
 
-  /** `isFlat`: without a lens. */
+  /** `isFlat`: without a lens. `zoom`: how many times stronger than usual the lens is. */
   constructor(
     range: { beginsMs: number; endsMs: number; left: number; right: number },
     ms: number,
     isFlat = false,
+    zoom = 1,
   ) {
     const { beginsMs, endsMs, left, right } = range;
     [this.beginsMs, this.endsMs, this.left, this.right] = [beginsMs, endsMs, left, right];
     const x = left + ((ms - beginsMs) / Math.max(1, endsMs - beginsMs)) * (right - left);
-    const rate = Math.max(lensPxPerMs, (right - left) / Math.max(1, endsMs - beginsMs));
+    const rate = Math.max(lensPxPerMs * zoom, (right - left) / Math.max(1, endsMs - beginsMs));
     const widthOf = (sidePx: number, sideMs: number): readonly [px: number, ms: number] => {
-      const px = isFlat ? 0 : Math.min(lensMs * rate, lensShareMax * sidePx);
+      const px = isFlat ? 0 : Math.min((lensMs / zoom) * rate, lensShareMax * sidePx);
       return [px, Math.min(sideMs, px / rate)];
     };
     const [beforePx, beforeMs] = widthOf(x - left, ms - beginsMs);

@@ -17,6 +17,8 @@ export interface LoomScene {
   readonly other: PreviousRun | undefined;
   /** While time runs on as in life, nobody can look through a lens. */
   readonly isFlat?: boolean;
+  /** Strengthens the lens, for messages that take less than the usual 40 ms. 1 by default. */
+  readonly zoom?: number;
   readonly width: number;
   readonly height: number;
   readonly colours: Colours;
@@ -47,10 +49,11 @@ export function scaleOf({
   ms,
   width,
   isFlat,
-}: Pick<LoomScene, 'timeline' | 'ms' | 'width' | 'isFlat'>): LoomScale {
+  zoom,
+}: Pick<LoomScene, 'timeline' | 'ms' | 'width' | 'isFlat' | 'zoom'>): LoomScale {
   const { beginsMs, endsMs } = timeline.recording;
   const left = width < 700 ? narrowLabelPx : labelPx;
-  return new LoomScale({ beginsMs, endsMs, left, right: width - 20 }, ms, isFlat);
+  return new LoomScale({ beginsMs, endsMs, left, right: width - 20 }, ms, isFlat, zoom);
 }
 
 export function rowOf(

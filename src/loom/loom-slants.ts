@@ -161,14 +161,14 @@ function slantAlike(
   scene: LoomScene,
   { thin, dots }: { readonly thin: number; readonly dots: boolean },
 ): void {
-  const { colours, timeline } = scene;
+  const { colours, timeline, zoom = 1 } = scene;
   context.lineWidth = thin;
   const rows = timeline.devices.map((_, device) => rowOf(device, scene));
   const endOf = (message: Message): readonly [number, number] => {
     const { from, to, sentMs, isLost } = message;
     const [y1 = 0, y2 = 0] = [rows[from], rows[to]];
     if (!isLost) return [xOf(cameMsOf(message)), y2];
-    return [xOf(sentMs + lostForMs * lostShare), y1 + (y2 - y1) * lostShare];
+    return [xOf(sentMs + (lostForMs / zoom) * lostShare), y1 + (y2 - y1) * lostShare];
   };
   for (const isLost of [false, true]) {
     context.setLineDash(isLost ? [2, 3] : []);

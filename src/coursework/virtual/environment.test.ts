@@ -24,6 +24,7 @@ test.each<[string, Record<string, string>]>([
   ['import() and createRequire', { 'a.js': `Promise.all([import('./b.mjs'), import('./b.mjs')]).then(([{ f }]) => { ${serve('f')} });`, 'b.mjs': `import { createRequire } from 'module'; export const f = createRequire(import.meta.url)('./c');`, 'c.js': `module.exports = ${answer};` }],
   ['unused imports', { 'a.mjs': `import { connect } from 'net'; import { it } from 'node:test'; ${serve()}` }],
   ['its own handler of errors', { 'a.js': `process.on('unhandledRejection', () => {}); Promise.reject(1); ${serve()}` }],
+  ['a test of its path and of a Buffer', { 'a.js': `if (require('fs').realpathSync(process.argv[1]) === __filename && Buffer.of() instanceof Uint8Array) ${serve()}` }],
   ['a polling loop', { 'a.js': `(function poll() { setImmediate(poll); })(); ${serve()}` }],
 ])('a node with %s passes', async (_, files) => {
   expect((await run(write(files), flags)).text).toMatch(/^PASSED/);

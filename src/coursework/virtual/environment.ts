@@ -14,9 +14,11 @@ import { createClocks, createTimers } from './time.ts';
 
 const requireReal = createRequire(import.meta.url) as (name: string) => object;
 const pureModule =
-  /^(?:assert|async_hooks|buffer|events|path|querystring|readline|stream|string_decoder|url|util)\b/;
+  /^(?:assert|async_hooks|buffer|diagnostics_channel|events|path|querystring|readline|stream|string_decoder|url|util)\b/;
+/** The context has the last two already, but a Buffer is no instance of those. */
 const pureGlobals = `AbortController Buffer CustomEvent DOMException Event EventTarget ReadableStream TextDecoder
-  TextDecoderStream TextEncoder TransformStream URL URLSearchParams WritableStream atob btoa queueMicrotask`;
+  TextDecoderStream TextEncoder TransformStream URL URLSearchParams WritableStream atob btoa queueMicrotask
+  ArrayBuffer Uint8Array`;
 
 const pick = (from: object, names: string): object =>
   Object.fromEntries<unknown>(names.split(/\s+/).map(name => [name, Reflect.get(from, name)]));
@@ -59,6 +61,7 @@ function createFs(host: Host, stdin: Readable): { readonly promises: object } {
   return {
     ...restricted(host, 'fs', requireReal('fs'), {
       ...Object.fromEntries(writers.map(name => [name, write])),
+      ...pick(requireReal('fs'), 'realpathSync'),
       createWriteStream: (file: unknown, options?: { fd?: number }) =>
         outputTo(host, streamOf(options?.fd ?? file)),
       createReadStream: (file: unknown, options?: { fd?: number }) =>

@@ -111,6 +111,7 @@ export async function loadProgram(host: Host, { context, builtin }: Environment)
   }
 
   function moduleOf(specifier: string, parent: string): vm.Module {
+    if (/^(?:https?|npm|jsr|bun):/.test(specifier)) host.refuse(`an import from ${specifier}`);
     const id = isBuiltin(specifier)
       ? specifier
       : fileURLToPath(import.meta.resolve(specifier, pathToFileURL(parent).href));

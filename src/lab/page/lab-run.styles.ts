@@ -114,6 +114,9 @@ export const styles = css`
     padding: 0 8px;
     border-bottom: 1px solid var(--line-soft);
   }
+  .list span {
+    min-width: 9ch;
+  }
   li button {
     color: var(--thread);
     text-align: left;

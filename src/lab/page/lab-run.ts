@@ -20,10 +20,16 @@ import { secondsOf } from '../../loom/words.ts';
 import { base, brand } from '../../ui/base.styles.ts';
 import { mark, wordmark } from '../../ui/icons.ts';
 import { styles } from './lab-run.styles.ts';
-import { recordingOf } from './run-recording.ts';
+import { recordingOf, zoomOf } from './run-recording.ts';
 
 /** A list renders this many rows on each side of the current one. */
 const rowsAround = 100;
+
+interface OpenedRun {
+  readonly run: NodeRun;
+  readonly timeline: Timeline;
+  readonly zoom: number;
+}
 
 type Row = Note | RunMessage;
 const timeOf = (row: Row): number => ('body' in row ? row.sentMs : row.atMs);
@@ -37,7 +43,7 @@ async function readRun(file: File): Promise<DecodedRun> {
 export class LabRun extends LitElement {
   static override styles = [base, brand, styles];
 
-  @state() private opened: { readonly run: NodeRun; readonly timeline: Timeline } | undefined;
+  @state() private opened: OpenedRun | undefined;
   @state() private refusal = '';
   @state() private ms = 0;
   /** Tells apart rows with the same time. */
@@ -61,7 +67,7 @@ export class LabRun extends LitElement {
     this.refusal = decoded.ok ? '' : `${file.name} was not opened. ${decoded.reason}`;
     if (!decoded.ok) return;
     const { run } = decoded;
-    this.opened = { run, timeline: new Timeline(recordingOf(run)) };
+    this.opened = { run, timeline: new Timeline(recordingOf(run)), zoom: zoomOf(run) };
     this.node = run.failure?.node ?? '';
     this.search = '';
     this.#moveTo(run.failure?.atMs ?? 0);
@@ -76,8 +82,8 @@ export class LabRun extends LitElement {
     this.chosen = row;
     if (!this.#isOfNode(row)) this.node = 'body' in row ? '' : row.node;
   }
-  #chooseInDiagram(event: Happening | undefined): void {
-    if (event === undefined || this.opened === undefined) return;
+  #chooseInDiagram(event: Happening | null): void {
+    if (event === null || this.opened === undefined) return;
     const { run, timeline } = this.opened;
     const row =
       event.type === 'message'
@@ -134,7 +140,7 @@ export class LabRun extends LitElement {
     </section>`;
   }
 
-  #run(run: NodeRun, timeline: Timeline): TemplateResult {
+  #run({ run, timeline, zoom }: OpenedRun): TemplateResult {
     const { failure, seed } = run;
     const valueOf = (event: Event): string => (event.currentTarget as HTMLInputElement).value;
     return html`<section class="verdict" aria-label="Verdict">
@@ -153,10 +159,11 @@ export class LabRun extends LitElement {
       <lab-loom
         .timeline=${timeline}
         .kinds=${timeline.kinds}
+        .zoom=${zoom}
         .ms=${this.ms}
         .seenMs=${timeline.recording.endsMs}
         @moment-dragged=${({ detail }: CustomEvent<number>) => this.#moveTo(detail)}
-        @event-chosen=${({ detail }: CustomEvent<Happening | undefined>) => this.#chooseInDiagram(detail)}
+        @event-chosen=${({ detail }: CustomEvent<Happening | null>) => this.#chooseInDiagram(detail)}
       ></lab-loom>
       <div class="filters">
         <select aria-label="Node" @change=${(event: Event) => (this.node = valueOf(event))}>
@@ -204,7 +211,7 @@ export class LabRun extends LitElement {
       </header>
       <main>
         ${this.refusal === '' ? nothing : html`<p role="alert">${this.refusal}</p>`}
-        ${this.opened === undefined ? this.#introduction() : this.#run(this.opened.run, this.opened.timeline)}
+        ${this.opened === undefined ? this.#introduction() : this.#run(this.opened)}
       </main>`;
   }
 }

@@ -72,3 +72,12 @@ export function recordingOf(run: NodeRun): Recording {
     hash: '',
   };
 }
+
+/** Makes a typical message between nodes as wide in the lens as one of 40 ms is in an experiment. */
+export function zoomOf({ messages, nodes }: NodeRun): number {
+  const delaysMs = messages
+    .filter(({ from, to }) => nodes.includes(from) && nodes.includes(to))
+    .map(({ sentMs, dueMs }) => dueMs - sentMs)
+    .sort((a, b) => a - b);
+  return Math.max(1, 40 / Math.max(0.5, delaysMs[delaysMs.length >> 1] ?? 0));
+}

@@ -48,10 +48,11 @@ test('a failing run opens at its violation, with bodies and logs', async ({ page
 
   await page.getByRole('slider').click({ position: { x: 5, y: 5 } });
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '0.00');
-  expect(await page.pageErrors()).toEqual([]);
   await page.getByRole('combobox', { name: 'Node' }).selectOption('All nodes');
   await page.getByRole('searchbox').fill('init_ok');
   await expect(messages.getByRole('listitem')).toHaveCount(5);
   await page.getByRole('link', { name: 'Lab', exact: true }).click();
   await expect(page.locator('lab-map')).toBeVisible();
+  await page.locator('lab-loom').click({ position: { x: 5, y: 5 } });
+  expect(await page.pageErrors()).toEqual([]);
 });

@@ -1,4 +1,5 @@
 // A small library for the assignments: Maelstrom's protocol on stdin and stdout. Log with console.error.
+import process from 'node:process';
 import { createInterface } from 'node:readline';
 
 /** Filled in by the init message. `ids` includes this node, and `peers` does not. */

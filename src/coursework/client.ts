@@ -65,7 +65,10 @@ export class Client {
       return;
     }
     const needed = this.#missingFrom(body, open.request);
-    if (needed === undefined) return open.end(body);
+    if (needed === undefined) {
+      open.end(body);
+      return;
+    }
     const text = `Malformed reply: the answer of ${from} to ${open.request.type} must have ${needed}.`;
     this.#network.fail(from, 'bad-reply', text, [show(body)]);
   }

@@ -115,20 +115,23 @@ export class Network {
     const decoded = decodeEnvelope(line);
     if (!decoded.ok) {
       const text = `${node} printed a line on stdout that is not a message: ${decoded.reason}. Print one JSON message a line there, and debug output on stderr (console.error).`;
-      return this.fail(node, 'bad-output', text, [line]);
+      this.fail(node, 'bad-output', text, [line]);
+      return;
     }
     const { envelope } = decoded;
     for (const field of ['src', 'dest'] as const)
       if (!this.receivers.has(envelope[field])) {
         const text = `${node} sent a message whose ${field} is ${show(envelope[field])}, but no node, client or service has that id.`;
-        return this.fail(node, 'bad-output', text, [line]);
+        this.fail(node, 'bad-output', text, [line]);
+        return;
       }
     let sent = this.#sent.get(node);
     if (sent === undefined || this.nowMs - sent.sinceMs >= 1000) sent = { sinceMs: this.nowMs, count: 0 };
     this.#sent.set(node, sent);
     if (++sent.count > this.plan.messageLimit) {
       const text = `Flood: ${node} sent more than ${this.plan.messageLimit} messages in a second (--message-limit). Does it forward what it has already seen, or reply to replies?`;
-      return this.fail(node, 'flood', text, [line]);
+      this.fail(node, 'flood', text, [line]);
+      return;
     }
     this.send(node, envelope);
   }

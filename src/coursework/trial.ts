@@ -92,7 +92,10 @@ export class Trial {
       });
     const recover = (): void => {
       // Final reads must come after every acknowledgement.
-      if (clients.some(({ isBusy }) => isBusy)) return network.schedule(100, recover);
+      if (clients.some(({ isBusy }) => isBusy)) {
+        network.schedule(100, recover);
+        return;
+      }
       network.schedule(this.#workload.isLocal === true ? 0 : plan.recoveryMs, () => {
         for (const node of nodes) this.#askFinally(this.#newClient(node), finalAttempts);
       });

@@ -121,7 +121,7 @@ export class LabLoom extends LitElement {
     const { x, y } = this.#at(event);
     const chosen = happeningAt(x, y, this.#scene);
     this.hovered = undefined;
-    tell(this, 'event-chosen', chosen);
+    tell(this, 'event-chosen', chosen ?? null);
     if (chosen === undefined) tell(this, 'moment-dragged', scaleOf(this.#scene).msAt(x));
   }
 
@@ -171,6 +171,7 @@ declare global {
   interface HTMLElementEventMap {
     /** The moment that is to be shown, in virtual milliseconds. */
     'moment-dragged': CustomEvent<number>;
-    'event-chosen': CustomEvent<Happening | undefined>;
+    /** Null for a click on nothing: an event's detail cannot be undefined. */
+    'event-chosen': CustomEvent<Happening | null>;
   }
 }

@@ -63,7 +63,10 @@ function startNode(network: Network, node: string, { file, plan, fatal }: Job): 
   }
   function step(why: string, run: () => void): void {
     const { events } = network.counts;
-    if (fatal?.step === events) return network.fail(node, 'endless-loop', fatal.text, [`stuck ${why}`]);
+    if (fatal?.step === events) {
+      network.fail(node, 'endless-loop', fatal.text, [`stuck ${why}`]);
+      return;
+    }
     cause = why;
     blame = crash;
     Atomics.store(progress, 0, events);

@@ -306,7 +306,7 @@ export class LabPage extends LitElement {
     return html`<section
       class="loom"
       aria-label="The Loom: what happened when"
-      @event-chosen=${({ detail }: CustomEvent<Happening | undefined>) => stage.choose(detail)}
+      @event-chosen=${({ detail }: CustomEvent<Happening | null>) => stage.choose(detail ?? undefined)}
     >
       <lab-transport .stage=${stage} .ms=${ms} .playing=${stage.isPlaying} .kinds=${kinds}>
         ${this.#asTable('loom')}

@@ -108,7 +108,7 @@ export class WsLoom extends LitElement {
     return html`<div
         class="picture"
         @moment-dragged=${({ detail }: CustomEvent<number>) => (this.heldMs = detail)}
-        @event-chosen=${({ detail }: CustomEvent<Happening | undefined>) => this.#choose(detail)}
+        @event-chosen=${({ detail }: CustomEvent<Happening | null>) => this.#choose(detail ?? undefined)}
       >
         ${this.#picture(timeline)}
       </div>

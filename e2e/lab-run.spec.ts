@@ -46,6 +46,7 @@ test('a failing run opens at its violation, with bodies and logs', async ({ page
     expect(await faultsOf(page, `${colorScheme} ${width}`)).toEqual([]);
   }
 
+  await page.setViewportSize({ width: 1280, height: 800 });
   await page.getByRole('slider').click({ position: { x: 5, y: 5 } });
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '0.00');
   await page.getByRole('combobox', { name: 'Node' }).selectOption('All nodes');

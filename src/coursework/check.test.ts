@@ -60,6 +60,7 @@ test.each([
   ['a refusal with an effect', 'g-set', localSet('value.push(element); return error(11)'), /whose add was refused/],
   ['lost updates in lww-kv', 'g-counter', counterOn('lww-kv'), /Wrong count: .* adds sum to \d+/],
   ['stale reads from seq-kv', 'lin-kv', proxyTo('seq-kv'), /Not linearizable/],
+  ['a runaway sum', 'pn-counter', `on('read', () => ({ value: 1e18 }));`, /Wrong count: .* is 1000000000000000000,/],
   ['silence', 'echo', `on('echo', () => new Promise(() => {}));`, /not one echo request succeeded/],
   ['only errors', 'lin-kv', `on('read', () => error(20)); on('cas', () => error(20));`, /not one write request succeeded/],
   ['one dead node', 'echo', `on('echo', ({ echo }) => node.id === 'n1' ? error(13) : { echo });`, /n1 did not serve the final echo/],

@@ -82,7 +82,11 @@ export function formatReport(report: Report): string {
     'Stable latency': report.stableLatencyMs,
   }))
     if (ms !== null) row(name, `median ${ms.median} ms, p95 ${ms.p95} ms, max ${ms.max} ms`);
-  if (shrunk !== null) row('Shrunk', `from ${count(shrunk.from, 'request')} to ${shrunk.to}`);
+  if (shrunk !== null)
+    row(
+      'Shrunk',
+      `from ${count(shrunk.from, 'request')} to ${shrunk.to === 0 ? 'none before the final ones' : shrunk.to}`,
+    );
   if (repeatable && report.verdict === 'failed') row('To repeat it', `add --${seeds}`);
   if (recording !== null)
     row('To see it in the Lab', `start peerloom, and open ${recording} at http://localhost:8080/lab#/run`);

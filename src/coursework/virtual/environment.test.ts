@@ -26,7 +26,7 @@ test.each<[string, Record<string, string>]>([
   ['its own handler of errors', { 'a.js': `process.on('unhandledRejection', () => {}); Promise.reject(1); ${serve()}` }],
   ['a test of its path and of a Buffer', { 'a.js': `if (require('fs').realpathSync(process.argv[1]) === __filename && Buffer.of() instanceof Uint8Array) ${serve()}` }],
   ['a polling loop', { 'a.js': `(function poll() { setImmediate(poll); })(); ${serve()}` }],
-])('a node with %s passes', async (_, files) => {
+])('a node with %s passes', { tags: 'rest' }, async (_, files) => {
   expect((await run(write(files), flags)).text).toMatch(/^PASSED/);
 });
 

@@ -10,7 +10,8 @@ export function counterWorkload(deltaMin: number): Workload {
         ? { type: 'add', delta: deltaMin + random.below(5 - deltaMin) }
         : { type: 'read' },
     finalRequest: { type: 'read' },
-    result: { field: 'value', is: 'an integer', test: Number.isInteger },
+    // By its text, since an integer beyond 2^53 is not held as a number.
+    result: { field: 'value', is: 'an integer', test: value => Number.isInteger(Number(show(value))) },
     check(calls) {
       const adds = calls.filter(({ request, reply }) => request.type === 'add' && !isDefiniteError(reply));
       const sum = adds.filter(isOk).reduce((total, { request }) => total + Number(request.delta), 0);

@@ -74,7 +74,9 @@ export function recordingOf(run: NodeRun): Recording {
 }
 
 /** Makes a typical message between nodes as wide in the lens as one of 40 ms is in an experiment. */
-export function zoomOf({ messages, nodes }: NodeRun): number {
+export function zoomOf({ messages, nodes, seed }: NodeRun): number {
+  // Real processes take milliseconds to react, so a stronger lens would be empty.
+  if (seed === null) return 1;
   const delaysMs = messages
     .filter(({ from, to }) => nodes.includes(from) && nodes.includes(to))
     .map(({ sentMs, dueMs }) => dueMs - sentMs)

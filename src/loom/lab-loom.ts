@@ -38,6 +38,7 @@ export class LabLoom extends LitElement {
   @property({ type: Number }) ms = 0;
   @property({ type: Number }) seenMs = 0;
   @property({ type: Boolean }) flat = false;
+  @property({ type: Number }) zoom = 1;
   @property({ attribute: false }) kinds: ReadonlySet<MessageKind> = new Set();
   @property({ attribute: false }) lit: ReadonlySet<unknown> | undefined;
   @property({ attribute: false }) other: PreviousRun | undefined;
@@ -63,6 +64,7 @@ export class LabLoom extends LitElement {
     const { timeline, ms, seenMs, kinds, lit, hovered = this.reached, other } = this;
     return {
       isFlat: this.flat,
+      zoom: this.zoom,
       timeline,
       ms,
       seenMs,
@@ -119,7 +121,7 @@ export class LabLoom extends LitElement {
     const { x, y } = this.#at(event);
     const chosen = happeningAt(x, y, this.#scene);
     this.hovered = undefined;
-    tell(this, 'event-chosen', chosen);
+    tell(this, 'event-chosen', chosen ?? null);
     if (chosen === undefined) tell(this, 'moment-dragged', scaleOf(this.#scene).msAt(x));
   }
 
@@ -169,6 +171,7 @@ declare global {
   interface HTMLElementEventMap {
     /** The moment that is to be shown, in virtual milliseconds. */
     'moment-dragged': CustomEvent<number>;
-    'event-chosen': CustomEvent<Happening | undefined>;
+    /** Null for a click on nothing: an event's detail cannot be undefined. */
+    'event-chosen': CustomEvent<Happening | null>;
   }
 }

@@ -131,9 +131,10 @@ module.exports = {
       [
         src('base', 'clocks', 'consensus', 'replication'),
         '^src/(crdt/value|sync/crypto|net/webrtc/ed25519|space/(space|runtime/platform))\\.ts$',
-        '/record-store\\.ts$',
+        '/member-storage\\.ts$',
+        '^src/storage/crc32c\\.ts$',
       ],
-      'The host runs the cores on a space that it is handed, and has storage of its own.',
+      'The host runs the cores on a space that it is handed, and stores them as a space does.',
     ),
     mayImport(
       'gossip',
@@ -142,8 +143,8 @@ module.exports = {
     ),
     mayImport(
       'consistency',
-      [src('sim/histories', 'sim/schedulers')],
-      'The entry point for checkers and schedulers, which need no simulator.',
+      [src('base')],
+      'Checkers and schedulers ship as a library, so they need no simulator.',
     ),
     mayImport(
       'sync',
@@ -256,6 +257,7 @@ module.exports = {
           'crdt',
           'membership',
           'consensus',
+          'consistency',
           'replication',
           'blobs',
           'sync',
@@ -442,7 +444,7 @@ module.exports = {
         src('base', 'clocks', 'crdt', 'membership', 'consensus', 'sync', 'net', 'storage', 'replica', 'sim'),
         // What the app does for bookings, and what it tells people: the Lab has no words of its own for that.
         src('experiment', 'bookings'),
-        src('replication', 'gossip'),
+        src('replication', 'gossip', 'consistency'),
         '^src/(ui/pill-words|loom/timeline)\\.ts$',
       ],
       'The Lab runs the production code on the simulator.',
@@ -459,6 +461,16 @@ module.exports = {
         '^virtual:lab-(catalogue|workers)$',
       ],
       'The page reads recordings: what it knows of a world came out of the Worker.',
+    ),
+    mayImport(
+      'coursework',
+      [
+        src('base'),
+        '^src/(consistency/index|sim/event-heap|experiment/node-run)\\.ts$',
+        '^scripts/kill-tree\\.mjs$',
+      ],
+      'A student’s node runs in Node only. The Lab shares nothing with the runner but the format of a recording.',
+      { node: true },
     ),
     mayImport(
       'headless',
@@ -493,7 +505,7 @@ module.exports = {
         // Asked for by `--keep` alone.
         '^headless/(household|natives|options)\\.ts$',
         // The command ends with npm, and in a clone runs from its sources.
-        '^scripts/(start|with-npm)\\.mjs$',
+        '^scripts/(start|coursework|with-npm)\\.mjs$',
       ],
       'The server relays sealed signals, answers STUN and serves files: it knows the envelopes and nothing of what is inside.',
       { node: true },
@@ -560,7 +572,7 @@ module.exports = {
           '^src/space/testing\\.ts$',
           TEST,
           '^src/sim/(main\\.ts$|year/|locks/|mailbox/|packs/)',
-          '^src/space/process/',
+          '^src/(space/process|coursework)/',
         ],
       },
       to: { dependencyTypes: ['core'] },

@@ -45,6 +45,7 @@ const APP_ORDER = [
   'comments',
   'news',
   'search',
+  'tables',
   'editor',
   'merge',
   'page',

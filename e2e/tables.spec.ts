@@ -103,6 +103,7 @@ test('beside a tab of version 1.0, copies converge and both versions’ repairs 
     const { hash } = new URL(await old.shareLink());
     const today = await Writer.open(await browser.newContext(), `${url}/s${hash}`, 'Today');
     const writers = [old, today];
+    for (const writer of writers) await writer.loaded();
     const random = new SeededRandom(String(commitSeed()));
     for (let round = 0; round < rounds; round++) {
       const start = `${costs} of round ${String(round)}`;
@@ -127,7 +128,7 @@ test('beside a tab of version 1.0, copies converge and both versions’ repairs 
         else {
           await keyboard.press('Alt+F10');
           const options = writer.page.getByRole('option', { name: /row|column/ });
-          await options.first().waitFor();
+          await expect(options.first(), story.join()).toBeVisible();
           const option = options.nth(random.below(await options.count()));
           step = await option.innerText();
           await option.click();

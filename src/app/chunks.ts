@@ -59,6 +59,8 @@ export const load = {
   /** When the browser has cut the page off from its disk, and on the page after that. */
   carriedChanges: () => import('./runtime/carried-changes.ts'),
   comments: () => import('./comments/ws-comments.ts'),
+  /** For a note that has competing versions. */
+  conflictMarks: () => import('./merge/conflict-marks.ts'),
   doctor: () => import('./network/ws-doctor.ts'),
   /** Renaming, in the list, a document that people may have voted or booked in. */
   editing: () => import('./documents/editing.ts'),

@@ -35,10 +35,6 @@ function languageOf(json: string): string | undefined {
   }
 }
 
-/** Written into the HTML of what is copied here: the text beside it is the exact Markdown. */
-export const ownMark = 'data-peerloom';
-export const isOurs = ({ html }: Pick<Clip, 'html'>): boolean => html.includes(` ${ownMark}=`);
-
 /** Tags and styles that say more than the words do. */
 const formatting =
   /<(?:a|b|strong|i|em|h[1-6]|li|table|pre|code|kbd|blockquote|hr|img|s|del|strike|font|input|svg)\b|(?:font-(?:weight|style)|text-decoration|mso-list)\s*:|\bmono/i;

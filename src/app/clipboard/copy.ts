@@ -6,7 +6,7 @@ import type { Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView } from '@codemirror/view';
 import { fragmentOf } from '../page/as-html.ts';
 import type { ImageShelf } from '../images/image-shelf.ts';
-import { ownMark } from './clip.ts';
+import { ownMark } from '../editor/own-copy.ts';
 import { pictureTaker } from './pictures.ts';
 import { isInCode } from './surroundings.ts';
 

@@ -17,7 +17,7 @@ import { answerFields, cardFields, registerFields, slotFields } from '../../work
 import { Directory } from '../../workspace/model/people.ts';
 import { addAnswer, count } from '../../workspace/model/poll.ts';
 import { lostValueOf } from '../merge/lost-value.ts';
-import { entriesFor } from '../merge/ws-review-list.ts';
+import { entriesFor } from '../merge/open-entries.ts';
 import { News } from '../news/news.ts';
 import { selfOf } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';

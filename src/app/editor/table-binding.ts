@@ -47,9 +47,13 @@ const ordersOf = (page: PageSession, state: EditorState): TableOrder[] =>
     ? []
     : tableOrders(page.crdt()).map(order => ({ ...order, from: shownPlace(heldOf(state), order.from) }));
 
-/** Whether it inserts or deletes a pipe or a line break. */
-function changesLines({ changes, startState }: Transaction): boolean {
-  let found = false;
+/**
+ * One's own edit may if it inserts or deletes a pipe or a line break. Any remote edit may, since the page was
+ * ahead of the editor if several arrived at once.
+ */
+function mayReorder(transaction: Transaction): boolean {
+  const { changes, startState, docChanged, reconfigured } = transaction;
+  let found = reconfigured || (docChanged && transaction.annotation(Transaction.remote) === true);
   changes.iterChanges((from, to, _from, _to, inserted) => {
     found ||= /[|\n]/.test(startState.sliceDoc(from, to) + inserted.toString());
   });
@@ -102,10 +106,11 @@ export function dispatchTo(
   const reordering = (transactions: readonly Transaction[]): Transaction[] => {
     const before = labels;
     labels = labelsOf(page.crdt());
+    if (labels.moves.size + before.moves.size === 0) return [];
+    if (labels === before && !transactions.some(mayReorder)) return [];
     const state = transactions.at(-1)?.state;
     const shown = state?.field(ordersField, false);
-    if (state === undefined || shown === undefined || labels.moves.size + shown.length === 0) return [];
-    if (labels === before && !transactions.some(one => one.reconfigured || changesLines(one))) return [];
+    if (state === undefined || shown === undefined) return [];
     const orders = ordersOf(page, state);
     if (JSON.stringify(orders) === JSON.stringify(shown)) return [];
     return [

@@ -109,7 +109,7 @@ export class WsNote extends LitElement implements Attaching {
     const showVersions = async (): Promise<void> => {
       if (session === undefined || session.catalogue.document.map('review').keys().length + versions === 0)
         return;
-      const { markConflicts } = await import('../merge/conflict-marks.ts');
+      const { markConflicts } = await load.conflictMarks();
       const conflicts = openConflicts(session, note.id);
       versions = conflicts.length;
       // Review lies behind the note's dialog.

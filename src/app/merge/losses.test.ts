@@ -20,7 +20,7 @@ import { storedTitle } from '../documents/stored-title.ts';
 import { selfOf } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
-import { entriesFor } from './ws-review-list.ts';
+import { entriesFor } from './open-entries.ts';
 
 const documentId = 'b0'.repeat(16) as DocumentId;
 

@@ -3,7 +3,8 @@ import { assertNever } from '../../base/assert.ts';
 import { cleanTitle } from '../../ui/values.ts';
 import { Note } from '../../workspace/model/notes.ts';
 import { storedTitle } from '../documents/stored-title.ts';
-import { targetKey, type ReviewEntry } from '../../workspace/model/review.ts';
+import { joinDisplaced } from '../tables/displaced-words.ts';
+import { readReview, targetKey, type ReviewEntry } from '../../workspace/model/review.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isPartOf } from '../../workspace/model/is-part-of.ts';
 import { lostValueOf } from './lost-value.ts';
@@ -67,4 +68,14 @@ function isOpen(session: Session, entry: ReviewEntry): boolean {
     default:
       return assertNever(type);
   }
+}
+
+/** What this person is asked to look at. */
+export function entriesFor(session: SpaceSession): readonly ReviewEntry[] {
+  if (session.isReader) return [];
+  const own = session.devicesOfPerson(session.deviceId);
+  const entries = readReview(session.catalogue.document).filter(
+    ({ type, to }) => type !== 'notice' && (to === undefined || own.includes(to)),
+  );
+  return joinDisplaced(session, openEntries(session, entries));
 }

@@ -11,29 +11,18 @@ import { contentOf } from '../documents/by-kind.ts';
 import { kindOf, restoreDocument } from '../../workspace/model/catalogue.ts';
 import { editingOf, type Editing } from '../documents/editing.ts';
 import { foldersTree } from '../../workspace/model/folders.ts';
-import { closeEntry, readReview, type ReviewEntry } from '../../workspace/model/review.ts';
+import { closeEntry, type ReviewEntry } from '../../workspace/model/review.ts';
 import { storedTitle } from '../documents/stored-title.ts';
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { noteOf, openEntries } from './open-entries.ts';
+import { noteOf } from './open-entries.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-merged.styles.ts';
-import { joinDisplaced } from '../tables/displaced-words.ts';
 import { restoreDisplaced } from '../tables/restore-cells.ts';
 import { inlineOf } from './formatted.ts';
 import { lostValueOf } from './lost-value.ts';
 
 const words = all.entries;
-
-/** What this person is asked to look at. */
-export function entriesFor(session: SpaceSession): readonly ReviewEntry[] {
-  if (session.isReader) return [];
-  const own = session.devicesOfPerson(session.deviceId);
-  const entries = readReview(session.catalogue.document).filter(
-    ({ type, to }) => type !== 'notice' && (to === undefined || own.includes(to)),
-  );
-  return joinDisplaced(session, openEntries(session, entries));
-}
 
 const isMoved = (session: SpaceSession, { documentId, node }: ReviewEntry['target']): boolean =>
   typeof (

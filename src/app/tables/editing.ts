@@ -4,7 +4,7 @@ import type { Text } from '../../crdt/text/text.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { LabelWriter, clearMoves, labelsOf, type Axis, type Move } from '../../space/tables/labels.ts';
 import type { TableOrder } from '../../space/tables/order.ts';
-import { pipesIn, tableLines } from '../../space/tables/syntax.ts';
+import { isDelimiterRow, pipesIn, tableLines } from '../../space/tables/syntax.ts';
 import { LabelledTables } from './labelled-tables.ts';
 import { labelGone, labelTables, maskOf, removedPipes, tableMargin } from './labelling.ts';
 import { fixesFor } from './tidy.ts';
@@ -34,7 +34,7 @@ export const mayTouchTable = (text: Text, changes: readonly TextChange[]): boole
   inOldText(changes).some(
     ({ from, to, insert }) =>
       text.slice(from - tableMargin - 1, to + tableMargin + 1).includes('|') ||
-      (insert.includes('\n') && text.extras !== undefined),
+      insert.includes(text.extras === undefined ? '\n|' : '\n'),
   );
 
 /** Labels the tables that the changes touch, records which cells they delete, and applies them. */
@@ -106,6 +106,13 @@ export function editMarkdown(transaction: TextTransaction, changes: readonly Tex
     const [pipe] = after.shown(table);
     if (pipe !== undefined && !before.includes(table)) new LabelWriter(transaction).loose(pipe);
   }
+  // What others write here meanwhile lands at either end of the insertion, and must not become a row.
+  labelTables(
+    transaction,
+    changes
+      .filter(({ insert }) => insert.split('\n').some(line => line.includes('|') && isDelimiterRow(line)))
+      .flatMap(({ from, insert }) => [from, from + insert.length].map(at => ({ from: at, to: at }))),
+  );
 }
 
 /** Makes a page what it was: its text by `changes`, and its tables' order. */

@@ -14,7 +14,7 @@ import {
   moveRow,
   type TableEdit,
 } from '../editor/table-edits.ts';
-import { entriesFor } from '../merge/ws-review-list.ts';
+import { entriesFor } from '../merge/open-entries.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { loadTimeline } from '../session/timeline-engine.ts';
 import { twoDevices } from '../testing/two-devices.ts';

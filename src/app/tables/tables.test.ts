@@ -211,8 +211,8 @@ test('[TABLE2] commands do to a moved table what they do to a grid, also after s
           const row = y % grid.length;
           const column = x % width;
           const swap = (items: unknown[], at: number, first: number) =>
-            at >= first && items.splice(at, 2, ...items.slice(at, at + 2).reverse());
-          grid[row]![column] += String(n);
+            at >= first && items.splice(at, 2, ...items.slice(at, at + 2).toReversed());
+          grid[row]![column]! += String(n);
           device.type(String(n), row, column);
           if (name === 'up' || name === 'down') swap(grid, row - Number(name === 'up'), 1);
           if (name === 'rowBelow' || (name === 'rowAbove' && row > 0))

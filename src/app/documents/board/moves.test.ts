@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../../base/ids.ts';
-import { entriesFor, sentenceOf } from '../../merge/ws-review-list.ts';
+import { entriesFor } from '../../merge/open-entries.ts';
+import { sentenceOf } from '../../merge/ws-review-list.ts';
 import { Directory } from '../../../workspace/model/people.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';

@@ -7,6 +7,7 @@ import { ChangeSet, Transaction, type Extension } from '@codemirror/state';
 import { EditorView, ViewPlugin, runScopeHandlers, type ViewUpdate } from '@codemirror/view';
 import { changesBetween } from '../../../replica/documents/changes-between.ts';
 import { cleanText } from '../../documents/markdown-files.ts';
+import { isOurs } from '../own-copy.ts';
 import { isBlankRow, markdownOfCell, rowLine, textOfCell, type Cell } from '../table-cells.ts';
 import {
   addRow,
@@ -23,7 +24,7 @@ import {
 } from '../table-edits.ts';
 import { drawCellMarks, mirrorField } from './cell-marks.ts';
 import { CellSelection, copiedCells } from './cell-selection.ts';
-import { changeOfField, fieldText, offsetInMarkdown } from './cell-text.ts';
+import { changeOfField, fieldText, offsetInMarkdown, withoutBlocks } from './cell-text.ts';
 import { caretCell, elementOfCell, ordersField, redrawAround } from './tables.ts';
 
 /** The scope of key bindings that also work in a cell. */
@@ -158,12 +159,20 @@ class CellEditor {
   #fit(): void {
     const { parentElement, value } = this.#input;
     const width = value.length > 16 ? 'min(320px, 70vw)' : 'calc(16ch + 24px)';
-    if (value.length > 6) parentElement?.style.setProperty('min-width', width);
+    if (value.length > 6 && parentElement !== null && parentElement.style.minWidth !== width) {
+      parentElement.style.minWidth = width;
+      const box = parentElement.closest('.md-table-box');
+      const overhang =
+        parentElement.getBoundingClientRect().right - (box?.getBoundingClientRect().right ?? Infinity);
+      if (overhang > 0) box?.scrollBy(overhang, 0);
+    }
     if (value.length <= 16 && !value.includes('\n')) return;
     this.#view.requestMeasure({
       key: this,
       read: () => this.#input.scrollHeight > this.#input.clientHeight + 2,
-      write: overflows => void (overflows && mirrorField(this.#input)),
+      write: overflows => {
+        if (overflows) mirrorField(this.#input);
+      },
     });
   }
 
@@ -212,7 +221,7 @@ class CellEditor {
   #write(): void {
     const view = this.#view;
     this.#cells.clear();
-    if (this.#input.value.trim() !== '') this.#claimRow();
+    if (/[\S\n]/.test(this.#input.value)) this.#claimRow();
     const cell = caretCell(view.state);
     if (cell === undefined) return;
     // Without outer pipes, an emptied cell would vanish.
@@ -271,10 +280,9 @@ class CellEditor {
 
   #paste(event: ClipboardEvent): void {
     const text = cleanText(event.clipboardData?.getData('text/plain') ?? '');
+    const html = event.clipboardData?.getData('text/html') ?? '';
     // A spreadsheet's single column has no tabs, but comes with a table in HTML.
-    const isCells =
-      text.includes('\t') ||
-      (/\n./.test(text) && /<table/i.test(event.clipboardData?.getData('text/html') ?? ''));
+    const isCells = !isOurs({ html }) && (text.includes('\t') || (/\n./.test(text) && /<table/i.test(html)));
     event.preventDefault();
     if (text === '') return;
     this.#select();
@@ -282,7 +290,7 @@ class CellEditor {
     if (isCells) {
       this.#claimRow();
       editTable(this.#view, fillCells(copiedCells(text)));
-    } else this.#type(text.replace(/\n+$/, ''));
+    } else this.#type((isOurs({ html }) ? withoutBlocks(text) : text).replace(/\n+$/, ''));
   }
 
   #type(text: string): void {

@@ -49,8 +49,10 @@ export class CellSelection {
       if (event.button === 0) this.clear();
     } else {
       event.preventDefault();
-      if (event.shiftKey && caretCell(view.state)?.table === cell.table) this.#select(cell);
-      else view.dispatch(goTo(view.state, cell));
+      const caret = caretCell(view.state);
+      const anchor = event.shiftKey && caret?.table === cell.table ? caret : cell;
+      view.dispatch(goTo(view.state, anchor));
+      if (anchor !== cell) this.#select(cell);
     }
     const dragging = new AbortController();
     const { signal } = dragging;
@@ -64,7 +66,7 @@ export class CellSelection {
 
   #select(corner: Cell | undefined): void {
     const { state } = this.#view;
-    if (corner === undefined || corner.table !== caretCell(state)?.table) return;
+    if (corner === undefined || corner.table.from !== caretCell(state)?.table.from) return;
     this.#corner = textOfCell(state.doc, corner)?.start ?? this.#corner;
     this.#draw();
   }

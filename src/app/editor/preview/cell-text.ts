@@ -2,13 +2,25 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { changesBetween } from '../../../replica/documents/changes-between.ts';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
-import { pipesIn } from '../table-cells.ts';
+import { layoutOf } from '../markup/layout.ts';
+import { textOf, unitsOf } from '../markup/roles.ts';
+import { isDelimiterRow, pipesIn, textsIn } from '../table-cells.ts';
 
 /** Each is one character in the field. */
 const encoded = /\\([!-/:-@[-`{-~])|<br\s*\/?>/gi;
 
 export const fieldText = (markdown: string): string =>
   markdown.replace(encoded, (_, escaped: string | undefined) => escaped ?? '\n');
+
+/** Lines of a page without the markup of blocks, which a cell would show as text. */
+export const withoutBlocks = (markdown: string): string =>
+  layoutOf(unitsOf(markdown))
+    .map(({ type, units, prefix }) => {
+      const line = textOf(units).slice(prefix.length);
+      if (type === 'row') return isDelimiterRow(line) ? '' : `${textsIn(line).join(' ').trim()}\n`;
+      return type === 'text' || type === 'code' ? line : '';
+    })
+    .join('');
 
 export function offsetInMarkdown(markdown: string, offsetInField: number): number {
   let offset = offsetInField;

@@ -1,5 +1,6 @@
 /** Finds words and numbers that several people replaced at once, and that now read as none of them wrote. */
 import type { ReplicaId } from '../../../base/ids.ts';
+import { readInline } from '../../editor/markup/read.ts';
 import {
   after,
   editsOf,
@@ -33,8 +34,6 @@ const boundary = /[\s*_~[\]()、。，\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p
 const wordsIn = (text: string): string[] =>
   text.match(/(?:[\p{L}\p{M}\p{N}]|(?<=\p{N})[.,:/-](?=\p{N}))+/gu) ?? [];
 const numbersIn = (text: string): string[] => text.match(/\p{N}+(?:[.,:/-]\p{N}+)*/gu) ?? [];
-const isBalanced = (text: string): boolean =>
-  [/\*\*/, /\*/, /_/, /~~/, /[[\]]/].every(mark => text.split(mark).length % 2 === 1);
 
 /**
  * Each author's version is what they saw at their last deletion here, plus what they typed afterwards. So typing
@@ -83,7 +82,15 @@ function isCompeting(
     const written = new Set(texts.flatMap(partsOf));
     return partsOf(textOf(shown)).some(part => !written.has(part));
   };
+  if (old.some(isBlank) && texts.filter(text => text.trim() !== '').length < 2) return false;
   if (isInvented(numbersIn)) return true;
+  // Deleting or replacing a passage competes with nothing that was merely typed in it or beside it.
+  const replacers = sides.filter(
+    ({ version }) =>
+      old.some(char => !isBlank(char) && !isIn(version, char)) &&
+      shown.some(char => !isIn(base, char) && isIn(version, char)),
+  );
+  if (old.some(({ text }) => text === '\n') || (replacers.length < 2 && old.some(isBlank))) return false;
   if ((!isCell && old.every(({ isShown }) => isShown)) || areApart(letters, base, sides)) return false;
   const writers = sides.filter(({ version }) => shown.some(char => !isIn(base, char) && isIn(version, char)));
   return (
@@ -104,8 +111,6 @@ function replacementOf(
   base: Version,
   sides: readonly Side[],
 ): Replacement[] {
-  // Marks belong to a version only in pairs, or picking it would leave the other half behind.
-  const place = sides.every(({ version }) => isBalanced(textOf(viewOf(token, version)))) ? token : letters;
   const ranked = sides
     .map(({ replicaId, version }) => {
       const kept = viewOf(letters, version);
@@ -113,7 +118,8 @@ function replacementOf(
       const own = kept.find(char => !isIn(base, char) && !isBlank(char));
       return {
         replicaId: own?.insertedBy?.replicaId ?? replicaId,
-        text: textOf(viewOf(place, version)).trim(),
+        text: textOf(kept).trim(),
+        styled: viewOf(token, version),
         kept,
         rank: missing.some(isBlank) ? 2 : Number(kept.every(isBlank)),
         missing: missing.length,
@@ -126,7 +132,16 @@ function replacementOf(
   const dropped = shownOf(letters).filter(char => !staying.has(char));
   const first = kept.find(char => !isBlank(char)) ?? dropped[0] ?? letters[0];
   const last = kept.findLast(char => !isBlank(char)) ?? first;
-  return first && last ? [{ first, last, versions: ranked, kept, dropped }] : [];
+  // A version has its marks only in pairs, and only if none stay in the text, with which they could pair instead.
+  const versions = ranked.map(({ replicaId, text, styled, kept: words }) => {
+    const { roles, spans } = readInline(styled);
+    const hasOwnMarks =
+      ranked[0]?.styled.length === kept.length &&
+      styled.every(char => roles.has(char) || words.includes(char)) &&
+      !spans.some(span => kept.some(char => span.words.includes(char)));
+    return { replicaId, text: hasOwnMarks ? textOf(styled).trim() : text };
+  });
+  return first && last ? [{ first, last, versions, kept, dropped }] : [];
 }
 
 /** `marks`: those of the characters that are formatting. The same replacement by all is made to stand once. */
@@ -147,9 +162,13 @@ export function replacementsIn(
   if (isCell)
     for (const char of [shownOf(chars)[0], shownOf(chars).at(-1)])
       if (char && isBlank(char)) syntax.add(char);
+  const escaped = new Set(chars.filter((_, n) => chars[n - 1]?.text === '\\'));
   const isBoundary = (char: Char): boolean =>
     syntax.has(char) ||
-    (char.isShown && !(char.insertedBy && contested.has(char.insertedBy)) && boundary.test(char.text));
+    (char.isShown &&
+      !escaped.has(char) &&
+      !(char.insertedBy && contested.has(char.insertedBy)) &&
+      boundary.test(char.text));
   return split(chars, isBoundary).flatMap(({ chars: token }) => {
     const letters = token.filter(char => !marks.has(char));
     const round = roundsOf(editsOf(letters)).at(-1);

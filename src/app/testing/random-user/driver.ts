@@ -43,6 +43,8 @@ export type Views = Readonly<Record<'editor' | 'reading' | 'export', Drawn>>;
 /** Kinds of things to click: entries of the open menu, the formatting bar, tasks' boxes, Review's buttons. */
 export type Control = 'menu' | 'bar' | 'box' | 'review';
 
+export const selectors = { menu: '[role=option]', bar: '.cm-bar > button', box: '.md-box' };
+
 export interface Device {
   /** Gives the editor the focus, with the caret where it was. */
   focus(): Promise<void>;

@@ -11,25 +11,34 @@ import { ImageShelf, preview } from '../../editor/preview/preview.ts';
 import { letGo } from '../../editor/preview/touch.ts';
 import { conflictItem } from '../../merge/conflict-list.ts';
 import { markConflicts } from '../../merge/conflict-marks.ts';
-import { openConflicts, resolveConflict, versionTexts } from '../../merge/conflicts.ts';
-import { entriesFor } from '../../merge/ws-review-list.ts';
+import { openConflicts, resolveConflict } from '../../merge/conflicts.ts';
+import { entriesFor } from '../../merge/open-entries.ts';
+import '../../merge/ws-review-list.ts';
 import { formatting } from '../../page/writing-aids.ts';
 import '../../page/ws-reading.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { PlainValues } from '../plain-session.ts';
 import { deviceOn } from '../two-devices.ts';
 import { drawnIn } from './drawn.ts';
-import type { CellAddress, Control, Device, Look, OpenDriver, Views } from './driver.ts';
+import {
+  selectors,
+  type CellAddress,
+  type Control,
+  type Device,
+  type Look,
+  type OpenDriver,
+  type Views,
+} from './driver.ts';
 import { htmlOfExport } from './exported.ts';
-import { focusedField, press, type, useClipboard } from './keyboard.ts';
-import { Mesh, microtasks } from './mesh.ts';
+import { press, type } from './keyboard.ts';
+import { Mesh } from './mesh.ts';
+import { microtasks } from './microtasks.ts';
+import { copy, keysIn, lookAt, paste, selectInField, type Copied } from './probe.ts';
 
 const tickMs = 250;
 /** Longer than a delivery and the pause that upkeep waits for. */
 const restMs = 2500;
 const roundsMax = 12;
-
-const selectors = { menu: '[role=option]', bar: '.cm-bar > button', box: '.md-box' };
 
 class InPageDevice implements Device {
   readonly session: SpaceSession;
@@ -41,7 +50,7 @@ class InPageDevice implements Device {
   readonly #review = document.createElement('div');
   readonly #shelf: ImageShelf;
   #editor: PageEditor;
-  #clipboard = new DataTransfer();
+  #clipboard: Copied = {};
 
   constructor(mesh: Mesh, end: End, name: string) {
     const device = deviceOn(end, name);
@@ -57,7 +66,6 @@ class InPageDevice implements Device {
     this.#shelf = new ImageShelf(this.session);
     this.#host.style.cssText = 'position: fixed; inset: 0; contain: strict; opacity: 0';
     this.#host.className = 'device';
-    this.#host.hidden = true;
     this.#review.hidden = true;
     document.body.append(this.#host, this.#review);
     this.#editor = this.#open();
@@ -92,7 +100,8 @@ class InPageDevice implements Device {
 
   async focus(): Promise<void> {
     // Only one editor can have the focus, and laying out the others at each delivery is slow.
-    for (const host of document.querySelectorAll<HTMLElement>('.device')) host.hidden = host !== this.#host;
+    for (const host of document.querySelectorAll<HTMLElement>('.device'))
+      host.style.contentVisibility = host === this.#host ? 'visible' : 'hidden';
     // No frame passes, so this makes CodeMirror find what is in sight.
     if (this.#view.viewport.to - this.#view.viewport.from < this.#view.state.doc.length) {
       this.#view.requestMeasure();
@@ -104,21 +113,7 @@ class InPageDevice implements Device {
 
   async look(): Promise<Look> {
     await this.#draw();
-    const { state, contentDOM } = this.#view;
-    const open = contentDOM.querySelector<HTMLTableCellElement>('[data-open]') ?? undefined;
-    return {
-      source: state.doc.toString(),
-      from: state.selection.main.from,
-      to: state.selection.main.to,
-      tables: [...contentDOM.querySelectorAll('table')].flatMap(table => drawnIn(table).tables),
-      cell: open && {
-        table: [...contentDOM.querySelectorAll('table')].findIndex(table => table.contains(open)),
-        row: open.closest('tr')?.rowIndex ?? 0,
-        column: open.cellIndex,
-      },
-      conflicts: openConflicts(this.session).map(versionTexts),
-      quoted: entriesFor(this.session).map(({ text }) => text),
-    };
+    return lookAt(this.#view, this.session);
   }
 
   async views(): Promise<Views> {
@@ -155,33 +150,21 @@ class InPageDevice implements Device {
     for (const name of ['mousedown', 'mouseup'])
       cell?.dispatchEvent(new MouseEvent(name, { bubbles: true, cancelable: true }));
     await microtasks();
-    const field = focusedField();
-    field?.setSelectionRange(
-      where === 'end' ? field.value.length : 0,
-      where === 'start' ? 0 : field.value.length,
-    );
-    field?.dispatchEvent(new Event('select'));
+    selectInField(where);
   }
 
   keys(): Promise<string[]> {
-    const bindings = this.#view.state.facet(keymap).flat();
-    const keys = bindings.flatMap(({ key, shift }) =>
-      key === undefined ? [] : shift ? [key, `Shift-${key}`] : key,
-    );
-    return Promise.resolve([...new Set(keys)].sort());
+    return Promise.resolve(keysIn(this.#view.state.facet(keymap).flat()));
   }
   readonly press = press;
   readonly type = type;
 
   async copy(isCut: boolean): Promise<string> {
-    this.#clipboard = new DataTransfer();
-    await useClipboard(isCut ? 'cut' : 'copy', this.#clipboard);
-    return this.#clipboard.getData('text/plain');
+    this.#clipboard = await copy(isCut);
+    return this.#clipboard['text/plain'] ?? '';
   }
   paste(text?: string): Promise<void> {
-    const plain = new DataTransfer();
-    plain.setData('text/plain', text ?? '');
-    return useClipboard('paste', text === undefined ? this.#clipboard : plain);
+    return paste(text === undefined ? this.#clipboard : { 'text/plain': text });
   }
 
   async #controls(control: Control): Promise<HTMLElement[]> {

@@ -3,18 +3,23 @@
  * action, so the browser's own editing commands perform it.
  */
 import { isApple } from '../../../ui/keys.ts';
-import { microtasks } from './mesh.ts';
+import { microtasks } from './microtasks.ts';
 
 // oxlint-disable-next-line typescript/no-deprecated -- Nothing else edits as a key does.
 const edit = (command: string, text?: string): boolean => document.execCommand(command, false, text);
 
+function focused(root: DocumentOrShadowRoot = document): Element | null {
+  const element = root.activeElement;
+  return (element?.shadowRoot && focused(element.shadowRoot)) ?? element;
+}
+
 export function focusedField(): HTMLInputElement | HTMLTextAreaElement | undefined {
-  const field = document.activeElement;
+  const field = focused();
   return field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement ? field : undefined;
 }
 
 /** False if a listener has prevented the default action. */
-const send = (event: Event): boolean => document.activeElement?.dispatchEvent(event) === true;
+const send = (event: Event): boolean => focused()?.dispatchEvent(event) === true;
 const bubbling = { bubbles: true, cancelable: true, composed: true };
 
 function input(inputType: string, command: string, data?: string): void {

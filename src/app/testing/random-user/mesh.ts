@@ -1,6 +1,7 @@
 /** Real replicas on virtual time, each linked to all others. Links differ in their delay, so edits cross in flight. */
 import { End, type Medium } from '../../../replica/line.testing.ts';
 import { EventHeap } from '../../../sim/event-heap.ts';
+import { microtasks } from './microtasks.ts';
 
 interface Link {
   readonly ends: readonly End[];
@@ -60,9 +61,4 @@ export class Mesh implements Medium {
     }
     this.nowMs = untilMs;
   }
-}
-
-/** Lets short chains of microtasks finish. Waiting for a task would let real timers into the story. */
-export async function microtasks(): Promise<void> {
-  for (let turn = 0; turn < 6; turn++) await Promise.resolve();
 }

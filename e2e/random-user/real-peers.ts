@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { EditorView, KeyBinding } from '@codemirror/view';
 import { expect, type Browser, type JSHandle, type Locator, type Page } from '@playwright/test';
-import { build } from 'esbuild';
+import { build } from 'vite';
 import { drawnIn } from '../../src/app/testing/random-user/drawn.ts';
 import {
   selectors,
@@ -84,14 +84,18 @@ class RealPeer implements Device {
 
   async views(): Promise<Views> {
     const page = this.#page;
-    await this.select(0, 0);
+    // The editor shows the syntax around its caret.
+    const at =
+      /^$|(?<=\p{L})(?=\p{L})/mu.exec(
+        (await this.look()).source.replace(/^.*[|*_~`[\\].*$/gm, line => '.'.repeat(line.length)),
+      )?.index ?? 0;
+    await this.select(at, at);
     await this.endTurn();
     await this.press('Mod-k');
     await page.getByRole('combobox', { name: 'Command or document' }).fill('export');
     await this.press('Enter');
     const dialog = page.getByRole('dialog', { name: 'Export' });
     await dialog.getByRole('radio', { name: 'Markdown' }).check();
-    // Without the focus, the editor shows no syntax around its caret.
     const editor = await (await this.#editor()).evaluate(view => probe.drawnIn(view.contentDOM));
     const [file] = await Promise.all([page.waitForEvent('download'), this.#button('Save').press('Enter')]);
     const html = htmlOfExport(await readFile(await file.path(), 'utf8'));
@@ -201,20 +205,19 @@ class RealPeer implements Device {
 }
 
 async function probeScript(): Promise<string> {
-  const { outputFiles } = await build({
-    entryPoints: ['src/app/testing/random-user/probe.ts'],
-    bundle: true,
-    write: false,
-    globalName: 'globalThis.probe',
-    define: { 'import.meta.env': '{}' },
-  });
-  return outputFiles.map(({ text }) => text).join('');
+  const lib = { entry: 'src/app/testing/random-user/probe.ts', name: 'probe', formats: ['iife' as const] };
+  const [result] = [
+    await build({ configFile: false, logLevel: 'error', build: { lib, write: false } }),
+  ].flat();
+  if (result === undefined || !('output' in result)) throw new Error('the probe was not bundled');
+  return `${result.output[0].code}; globalThis.probe = probe;`;
 }
+let bundled: Promise<string> | undefined;
 
 export const realPeers =
   (browser: Browser, url: string): OpenDriver =>
   async (count, text) => {
-    const script = await probeScript();
+    const script = await (bundled ??= probeScript());
     const open = async (address: string): Promise<Writer> => {
       // CodeMirror draws only what is near the viewport.
       const context = await browser.newContext({

@@ -25,7 +25,7 @@ export class WsErase extends LitElement {
     if (!isFounder && !admins.includes(session.deviceId)) return words.refused['not-admin'];
     const [{ openConflicts, versionTexts }, { entriesFor }] = await Promise.all([
       import('../merge/conflicts.ts'),
-      import('../merge/ws-review-list.ts'),
+      import('../merge/open-entries.ts'),
     ]);
     const unsettled = [
       ...openConflicts(session).map(conflict => versionTexts(conflict).join(' / ')),

@@ -174,10 +174,32 @@ const typeBehindPrefix = EditorView.inputHandler.of((view, from, to, text) => {
   return at > from;
 });
 
+/** Joining lines, a browser clones their elements. CodeMirror would read those as new text, without their hidden markup. */
+const typeOverLines = EditorView.domEventHandlers({
+  beforeinput({ inputType, data, isComposing }, view) {
+    const { state } = view;
+    const { from, to } = state.selection.main;
+    if (
+      inputType !== 'insertText' ||
+      !data ||
+      isComposing ||
+      state.readOnly ||
+      to <= state.doc.lineAt(from).to
+    )
+      return false;
+    const insertion = (): Transaction =>
+      state.update(state.replaceSelection(data), { scrollIntoView: true, userEvent: 'input.type' });
+    if (!state.facet(EditorView.inputHandler).some(handle => handle(view, from, to, data, insertion)))
+      view.dispatch(insertion());
+    return true;
+  },
+});
+
 export const markupFilter: Extension = [
   typing,
   endTypingOnLeave,
   typeBehindPrefix,
+  typeOverLines,
   EditorState.transactionFilter.of(transaction => {
     const specs = complete(transaction);
     return specs.length > 0 ? [transaction, ...specs] : transaction;

@@ -20,6 +20,8 @@ export interface Look {
   readonly cell: CellAddress | undefined;
   /** The versions of each unsettled value. */
   readonly conflicts: readonly (readonly string[])[];
+  /** Versions whose line or cell was deleted. Only Review shows them, and a pick restores them. */
+  readonly placeless: readonly string[];
   /** What Review quotes with Restore. */
   readonly quoted: readonly string[];
 }

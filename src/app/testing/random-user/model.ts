@@ -238,7 +238,7 @@ export class Model {
     if (first === undefined) return;
     const page = first.views.reading;
     const versions = first.look.conflicts.flat().join('\n');
-    const quoted = devices.flatMap(({ look }) => look.quoted).join('\n');
+    const quoted = devices.flatMap(({ look }) => [...look.quoted, ...look.placeless]).join('\n');
     this.#checkNothingLost(page, versions, quoted);
     this.#checkNothingInvented(page, versions);
     const text = textOf(page);

@@ -3,7 +3,7 @@
  * depend on the identity of CodeMirror's classes or facets.
  */
 import type { EditorView, KeyBinding } from '@codemirror/view';
-import { openConflicts, versionTexts } from '../../../workspace/model/conflicts.ts';
+import { isDrawable, openConflicts, versionTexts } from '../../../workspace/model/conflicts.ts';
 import { entriesFor } from '../../merge/open-entries.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { drawnIn } from './drawn.ts';
@@ -26,6 +26,9 @@ export function lookAt({ state, contentDOM }: EditorView, session: SpaceSession)
       column: open.cellIndex,
     },
     conflicts: openConflicts(session).map(versionTexts),
+    placeless: openConflicts(session)
+      .filter(one => !isDrawable(session.pageOf(one.documentId).crdt(), one))
+      .flatMap(versionTexts),
     quoted: entriesFor(session).map(({ text }) => text),
   };
 }

@@ -5,9 +5,11 @@ export function checkType(
   value: unknown,
   type: 'string' | 'number' | 'boolean' | 'object',
 ): void {
+  if (type === 'boolean' && (value === 0 || value === 1)) return;
   if (typeof value !== type) throw new TypeError(`${name} must be of type ${type}; got ${typeof value}`);
 }
 
 export function checkBytes(name: string, value: unknown): void {
-  if (!ArrayBuffer.isView(value)) throw new TypeError(`${name} must be a Uint8Array; got ${typeof value}`);
+  if (!ArrayBuffer.isView(value) && !Array.isArray(value))
+    throw new TypeError(`${name} must be a Uint8Array; got ${typeof value}`);
 }

@@ -145,7 +145,7 @@ export class Acknowledgements {
     const { durable, comparison, log, send } = this.#context;
     const root = comparison.root();
     if (durable.size <= clockToldMax) {
-      const clock = foldClock(log, this.#clock, link.clock);
+      const clock = this.#clock === durable ? foldClock(log, durable, link.clock) : this.#clock;
       send(link, lane, { type: 'clock', partial: false, asks, clock, root });
       return;
     }
@@ -193,7 +193,9 @@ export class Acknowledgements {
   clockCame(link: Link, peer: ReplicaId, message: Extract<SyncMessage, { type: 'clock' }>): void {
     const { comparison, durable } = this.#context;
     if (!message.partial) link.clock.clear();
-    const clock = message.partial ? message.clock : this.unfolded(message.clock);
+    // A peer can have the signatures of a batch, and lack those of its dependencies (PACK5).
+    const lacksSignatures = message.root?.every(byte => byte === 0) === true;
+    const clock = message.partial || lacksSignatures ? message.clock : this.unfolded(message.clock);
     this.#note(link, peer, clock);
     if (message.asks) this.sayClock(link, false, 'control');
     if (!message.partial && durable.size > clockToldMax) {
@@ -204,7 +206,7 @@ export class Acknowledgements {
     }
     this.#learned(link, peer, !message.partial);
     if (message.root !== undefined) comparison.clockCame(link, peer, clock, message.root);
-    if (message.root?.every(byte => byte === 0) === true) this.#askBeyondClock(link, peer);
+    if (lacksSignatures) this.#askBeyondClock(link, peer);
   }
 
   /** The peer lacks inner signatures, and has packs that its clock does not show. */

@@ -256,7 +256,8 @@ export class Team {
     await within(this.#world.system, 60_000, driver, () => !locks.state.isMoving);
   }
 
-  /** Eli may have left with the only inner signatures of a pack. Then only compacting helps (PACK5). */
+  /** Eli may have left with the only inner signatures of a pack, or have packed batches that only an old version has
+   * singly. Then only compacting helps (PACK5). */
   async #areSignaturesGone(members: readonly Tab[]): Promise<boolean> {
     const copies = await Promise.all(members.map(({ device }) => intactOn(device, this.#ledger)));
     const packed = members
@@ -278,7 +279,9 @@ export class Team {
     for (const tab of this.tabs) await tab.close();
     const isLocked = this.#founder.device.disk.keyring?.key !== undefined;
     const members = this.tabs.filter(tab => !isLocked || !this.#isElis(tab));
-    const mustCompact = isLocked && (await this.#areSignaturesGone(members));
+    const mustCompact =
+      (isLocked || 'forge' in this.counts) &&
+      (await this.#areSignaturesGone(members.filter(({ options }) => !options.isOld)));
     const staying = members.filter(({ options }) => !mustCompact || !options.isOld);
     if (mustCompact) await this.#compact(this.#founder);
     await this.#founder.close();

@@ -30,8 +30,9 @@ export async function copyLog(
 ): Promise<LogCopy> {
   requireMoved(replica);
   await readWholeLog(driver, replica);
-  const missing = replica.status().lost + replica.undeliveredCount;
   const clock = new Map(replica.durableClock);
+  // Until a snapshot is proven, the clock is its claim, and nothing counts as lost.
+  const missing = replica.status().lost + replica.undeliveredCount || replica.lacks(clock);
   // A file of selected changes has served its purpose if its receiver reaches the clock.
   if (missing > 0 && since.size === 0) clock.set(missingEntry, missing);
   const batches = [...replica.batchesBeyond(since)];

@@ -57,7 +57,10 @@ export async function compact(context: Context): Promise<void> {
   }
   if (!state.isCompacted)
     throw new Error('the decision to compact is not stored yet', { cause: driver.failure?.cause });
-  await dropSignatures(context);
+  await dropSignatures(context).catch((error: unknown) => {
+    // After a fork or a lock, the replica that replaces this one drops them.
+    if (context.isOpen || driver.isClosed) throw error;
+  });
 }
 
 export async function dropSignatures(context: Context): Promise<boolean> {

@@ -8,6 +8,7 @@
 // prettier-ignore
 export const FEATURES = [
   ['writing together', 'app/editor app/people app/session app/runtime', 'e2e/writing-together.spec.ts › an invited browser'],
+  ['shared tables', 'app/tables', 'src/app/testing/random-user/random-user.test.ts'],
   ['working offline', 'app/offline app/status', 'e2e/writing-together.spec.ts › browser closed and server stopped'],
   ['boards, polls, bookings and news', 'app/documents app/news', 'e2e/week.spec.ts › a club plans a date'],
   ['search, settings and accessibility', 'app/workspace app/page app/search app/settings', 'e2e/every-screen.spec.ts › every screen, light, 1280'],

@@ -38,7 +38,7 @@ const { values } = parseArgs({
     'per-batch': { type: 'string', default: '1' },
     cards: { type: 'string', default: '1000' },
     cpus: { type: 'string' },
-    only: { type: 'string', default: 'visit,page,table,board' },
+    only: { type: 'string', default: 'visit,key,page,table,board' },
   },
 });
 const runs = wholeOption('runs', values.runs);
@@ -88,7 +88,6 @@ async function comparePages(ours: Profile, bare: Profile): Promise<void> {
     compare(subject, 'caret', 1.3, [() => ours.reopen(text), () => bare.reopen(text)]);
   await Promise.all([ours, bare].map(side => side.write([{ from: 0, to: 0, insert: 'a' }], perBatch)));
   await caret('a short page', 'a');
-  await compare('a short page', 'key p95', 1.25, [() => p95(ours.type(keys)), () => p95(bare.type(keys))]);
   // Yjs merges keys, so larger transactions leave the same document, many minutes sooner.
   await Promise.all([ours.write(history, perBatch), bare.write(history, Math.max(100, perBatch))]);
   await caret(trace.name, trace.end);
@@ -104,6 +103,14 @@ async function comparePages(ours: Profile, bare: Profile): Promise<void> {
   }
 }
 
+async function compareKeys(ours: Profile, bare: Profile): Promise<void> {
+  for (const side of [ours, bare]) {
+    await side.write([{ from: 0, to: 0, insert: 'a' }], perBatch);
+    await side.reopen('a');
+  }
+  await compare('a short page', 'key p95', 1.25, [() => p95(ours.type(keys)), () => p95(bare.type(keys))]);
+}
+
 /** A key in the middle of a table beside a key in plain text, both in the app. */
 async function compareTable(table: Profile, plain: Profile): Promise<void> {
   const lines = Array.from({ length: 200 }, (_, n) => `| Item ${n} | **${n}.50** | Ana | in May |`);
@@ -111,6 +118,7 @@ async function compareTable(table: Profile, plain: Profile): Promise<void> {
   const side = (profile: Profile, insert: string, position: number) => async () => {
     await profile.write([{ from: 0, to: 0, insert }], perBatch);
     await profile.reopen(insert);
+    if (profile === table) await profile.moveRow(position);
     const ms = await p95(profile.type(keys, false, position));
     if ((await profile.text())?.slice(position, position + keys) !== 'a'.repeat(keys))
       throw new Error('the keys went elsewhere');
@@ -145,6 +153,7 @@ try {
       () => p95(moveCards(browser, url, cards, movingSeconds)),
       () => p95(bare.frames(60 * movingSeconds)),
     ]);
+  if (wanted.includes('key')) await compareKeys(await Profile.open(browser, url), bare);
   if (wanted.includes('table'))
     await compareTable(await Profile.open(browser, url), await Profile.open(browser, url));
   if (wanted.includes('page')) await comparePages(await Profile.open(browser, url), bare);

@@ -162,6 +162,13 @@ export class Profile {
     return times;
   }
 
+  /** Moves the table's row at this position, which gives all its cells labels. */
+  async moveRow(position: number): Promise<void> {
+    await this.#page.evaluate(at => (globalThis as unknown as InPage).appRecorder.focusAt(at), position);
+    await this.#page.locator('.cm-content textarea').press('Alt+ArrowDown');
+    await wait(settleMs);
+  }
+
   /** The lengths of `count` frames in which nothing happens, in ms. */
   async frames(count: number): Promise<readonly number[]> {
     return this.#page.evaluate(async count => {

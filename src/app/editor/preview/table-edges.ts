@@ -12,20 +12,23 @@ const isOwnKey = (transaction: Transaction): boolean =>
 
 /** A selection that reaches into a table from outside takes all of it, or none. */
 const wholeTables = EditorState.transactionFilter.of(transaction => {
-  const { selection, startState, docChanged } = transaction;
-  if (selection === undefined || selection.main.empty || docChanged) return transaction;
+  const { selection, startState, changes } = transaction;
+  if (selection === undefined || selection.main.empty) return transaction;
   let { anchor, head } = selection.main;
-  for (const { from, to } of drawnTables(startState)) {
+  for (const table of drawnTables(startState)) {
+    const from = changes.mapPos(table.from, 1);
+    const to = changes.mapPos(table.to, -1);
     const isInside = (at: number): boolean => from <= at && at <= to;
     if (isInside(anchor) === isInside(head)) continue;
     const previous = startState.selection.main.head;
-    const isShrinking = head !== previous && isInside(previous) && !transaction.isUserEvent('select.pointer');
+    const isShrinking =
+      changes.empty && head !== previous && isInside(previous) && !transaction.isUserEvent('select.pointer');
     if (isInside(anchor)) anchor = head < anchor ? to : from;
     else if (anchor < head) head = isShrinking && head < previous ? from - 1 : to;
     else head = isShrinking && head > previous ? to + 1 : from;
   }
   const isSame = anchor === selection.main.anchor && head === selection.main.head;
-  return isSame ? transaction : [transaction, { selection: { anchor, head } }];
+  return isSame ? transaction : [transaction, { selection: { anchor, head }, sequential: true }];
 });
 
 function effectOn({ changes, startState }: Transaction, table: Table): 'none' | 'replaces' | 'breaks' {

@@ -7,9 +7,9 @@ import { open, readFile, rename } from 'node:fs/promises';
 import { countAhead } from '../src/clocks/vector-clock.ts';
 import { nobleCrypto } from '../src/sync/crypto.ts';
 import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
-import { openBackup, sealBackup } from '../src/space/backup/sealed-backup.ts';
+import { openBackup } from '../src/space/backup/sealed-backup.ts';
 import { decodeBackupWithLocks } from '../src/space/backup/backup-with-locks.ts';
-import { copyLog, missingEntry } from '../src/space/backup/copy-log.ts';
+import { missingEntry, sealLog } from '../src/space/backup/copy-log.ts';
 import { takeBackup, type Taken } from '../src/space/backup/take-backup.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
@@ -20,13 +20,12 @@ const patienceMs = 10_000;
  * replaces `file`: it is written beside it, and the call rejects.
  */
 export async function exportTo(file: string, runtime: SpaceRuntime): Promise<number> {
-  const { backup, missing } = await copyLog(runtime);
-  const sealed = await sealBackup(nobleCrypto, runtime.keys.storage, backup);
+  const { file: copy, clock, missing } = await sealLog(runtime, new Map());
+  const sealed = new Uint8Array(await copy.arrayBuffer());
   const lacked = missing > 0 ? missing : await countOnlyIn(file, runtime);
   if (lacked === 0) {
     await replaceFile(file, sealed);
-    // One of `backup.batches` can be a pack of thousands.
-    return countAhead(backup.clock, backup.since);
+    return countAhead(clock, new Map());
   }
   await replaceFile(`${file}.incomplete`, sealed);
   const cause = missing > 0 ? 'is damaged, and cannot read' : 'is behind the existing file by';

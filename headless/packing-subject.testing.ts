@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { firstPageIdOf } from '../src/base/ids.ts';
 import { foundedSecret } from '../src/base/space-keys.ts';
 import { documentEngine } from '../src/replica/documents/document-engine.ts';
-import { readWholeLog } from '../src/space/backup/whole-log.ts';
 import { spaceIdOf } from '../src/space/locks/opening.ts';
 import { openDevice } from '../src/space/process/device.ts';
 import { LevelStore } from '../src/space/process/level-store.ts';
 import { processPlatform } from '../src/space/process/process-platform.ts';
+import { storedBatches } from '../src/space/reading/whole-log.testing.ts';
 import type { Platform } from '../src/space/runtime/platform.ts';
 import { RenewableMesh } from '../src/space/runtime/renewable-mesh.ts';
 import { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
@@ -59,8 +59,7 @@ const [loaded, refusals] = [
 ];
 await runtime.start();
 const history = await runtime.history();
-await readWholeLog(driver, replica);
-const ids = [...replica.storedBeyond(new Map())]
+const ids = (await storedBatches({ driver, replica }))
   .filter(batch => history.isCompacted || isSigned(batch))
   .map(({ id }) => id);
 say({

@@ -23,13 +23,16 @@ export const mailboxPlants = [
     'this.#parts = parts = [...new Map([...this.#parts, ...parts].map(part => [part.id, part])).values()];',
   ]),
   plant('notes-believed', 10, 'a part is not fetched again after the disk has lost its batches', EXCHANGE, [
-    'runs.every(({ last }) => log.has(last))',
+    'runs.every(run => isLogged(log, run))',
     'runs.length >= 0',
   ]),
-  plant('forks-by-number', 0, 'two branches of a forked log count as the same batches', EXCHANGE, [
-    'this.#log.forkedDevices.size === 0',
-    'this.#log.forkedDevices.size >= 0',
-  ]),
+  plant(
+    'forks-by-number',
+    0,
+    'two branches of a forked log count as the same batches',
+    'src/mailbox/coverage.ts',
+    ['[tip, ...log.forebearsOf(tip)]', 'log.branchesOf(log.authorOf(tip)).map(({ name }) => name)'],
+  ),
   plant(
     'anybody-replaces',
     4,

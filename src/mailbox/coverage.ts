@@ -4,6 +4,8 @@
  * of one hash chain that is named by its last batch.
  */
 import type { BatchId, ReplicaId } from '../base/ids.ts';
+import type { ReadonlyVectorClock } from '../clocks/vector-clock.ts';
+import type { BatchLog } from '../sync/batch-log.ts';
 import type { Batch } from '../sync/batch.ts';
 
 /** The batches of one log with `from <= sequence < to` that lead to `last`. */
@@ -14,51 +16,113 @@ export interface Run {
   readonly last: BatchId;
 }
 
+/** `previous`: the batch before the run. */
+export type LinkedRun = Run & Pick<Batch, 'previous'>;
+
 /** `batches`: each after its predecessor, if that is among them. */
-export function runsOf(batches: Iterable<Batch>): Run[] {
-  const byLast = new Map<BatchId | undefined, Run>();
-  for (const { id, replicaId, sequence, previous } of batches) {
-    const from = byLast.get(previous)?.from ?? sequence;
-    byLast.delete(previous);
-    byLast.set(id, { replicaId, from, to: sequence + 1, last: id });
+export const runsOf = (batches: readonly Batch[]): LinkedRun[] =>
+  joinRuns(
+    batches.map(({ id, replicaId, sequence, previous }) => ({
+      replicaId,
+      from: sequence,
+      to: sequence + 1,
+      last: id,
+      previous,
+    })),
+  );
+
+/** The same for runs. */
+export function joinRuns(runs: readonly LinkedRun[]): LinkedRun[] {
+  const byLast = new Map<BatchId | undefined, LinkedRun>();
+  for (const run of runs) {
+    const { from, previous } = byLast.get(run.previous) ?? run;
+    byLast.delete(run.previous);
+    byLast.set(run.last, { ...run, from, previous });
   }
   return [...byLast.values()];
 }
 
-export interface Coverage {
+export const countIn = (runs: readonly Run[]): number =>
+  runs.reduce((sum, { from, to }) => sum + to - from, 0);
+
+/** Whether the log has the run's last batch, and so all of it. */
+export const isLogged = (log: Pick<BatchLog, 'has'>, { last, replicaId, to }: Run): boolean =>
+  log.has(last, { replicaId, sequence: to - 1 });
+
+interface Stretch {
+  readonly from: number;
+  to: number;
+}
+
+/** The batches of a log that some runs hold. It is out of date once the log forks. */
+export class Coverage {
   /** How many different batches. */
-  readonly count: number;
-  has(batch: Batch): boolean;
-}
+  readonly count: number = 0;
+  readonly #log: BatchLog;
+  /** By clock name: sequence numbers, ascending and with gaps between them. */
+  readonly #stretches = new Map<ReplicaId, Stretch[]>();
 
-/** For runs of a replica in which no log has forked: then numbers name batches. */
-export function coverageByNumber(runs: readonly Run[]): Coverage {
-  const ranges = new Map<ReplicaId, { from: number; to: number }[]>();
-  let count = 0;
-  for (const { replicaId, from, to } of runs.toSorted((a, b) => a.from - b.from)) {
-    const ofLog = ranges.get(replicaId) ?? [];
-    ranges.set(replicaId, ofLog);
-    const last = ofLog.at(-1);
-    count += Math.max(0, to - Math.max(from, last?.to ?? 0));
-    if (last !== undefined && from <= last.to) last.to = Math.max(last.to, to);
-    else ofLog.push({ from, to });
-  }
-  return {
-    count,
-    has: ({ replicaId, sequence }) =>
-      ranges.get(replicaId)?.some(({ from, to }) => from <= sequence && sequence < to) === true,
-  };
-}
-
-/** For any runs: it follows each chain through `batches`. */
-export function coverageByChain(runs: readonly Run[], batches: ReadonlyMap<BatchId, Batch>): Coverage {
-  const ids = new Set<BatchId>();
-  for (const { from, last } of runs)
-    for (let batch = batches.get(last); batch !== undefined && batch.sequence >= from;) {
-      ids.add(batch.id);
-      batch = batch.previous && batches.get(batch.previous);
+  /** The log must have the runs. */
+  constructor(log: BatchLog, runs: readonly Run[]) {
+    this.#log = log;
+    for (const { name, from, to } of runs
+      .flatMap(run => this.#byBranch(run))
+      .sort((a, b) => a.from - b.from)) {
+      const stretches = this.#stretches.get(name) ?? [];
+      this.#stretches.set(name, stretches);
+      const last = stretches.at(-1);
+      this.count += Math.max(0, to - Math.max(from, last?.to ?? 0));
+      if (last !== undefined && from <= last.to) last.to = Math.max(last.to, to);
+      else stretches.push({ from, to });
     }
-  return { count: ids.size, has: ({ id }) => ids.has(id) };
+  }
+
+  #byBranch({ replicaId, from, to, last }: Run): (Stretch & { readonly name: ReplicaId })[] {
+    const log = this.#log;
+    const tip = log.nameOf({ replicaId, sequence: to - 1, id: last });
+    return [tip, ...log.forebearsOf(tip)]
+      .map(name => ({
+        name,
+        from: Math.max(from, log.branchNamed(name)?.base ?? 0),
+        to: Math.min(to, log.clock.get(name) ?? 0),
+      }))
+      .filter(stretch => stretch.from < stretch.to);
+  }
+
+  /** Whether it has all batches that `clock` counts, of a log that has not forked. */
+  covers(clock: ReadonlyVectorClock): boolean {
+    return [...clock].every(([name, to]) => to === 0 || this.#has(name, { from: 0, to }));
+  }
+  has(run: Run): boolean {
+    return this.#byBranch(run).every(stretch => this.#has(stretch.name, stretch));
+  }
+  #has(name: ReplicaId, { from, to }: Stretch): boolean {
+    return this.#stretches.get(name)?.some(stretch => stretch.from <= from && to <= stretch.to) === true;
+  }
+
+  /** The places of its batches, ascending. */
+  places(): Uint32Array {
+    return this.#placesOf([...this.#stretches]);
+  }
+
+  /** The same for the batches that `clock` counts, and that it lacks. */
+  gaps(clock: ReadonlyVectorClock): Uint32Array {
+    return this.#placesOf(
+      [...clock].map(([name, count]) => {
+        const held = this.#stretches.get(name) ?? [];
+        const starts = [this.#log.branchNamed(name)?.base ?? 0, ...held.map(({ to }) => to)];
+        return [name, starts.map((from, at) => ({ from, to: Math.min(count, held[at]?.from ?? count) }))];
+      }),
+    );
+  }
+
+  #placesOf(byName: readonly (readonly [ReplicaId, readonly Stretch[]])[]): Uint32Array {
+    const places: number[] = [];
+    for (const [name, stretches] of byName)
+      for (const { from, to } of stretches)
+        for (let sequence = from; sequence < to; sequence++) places.push(this.#log.placeIn(name, sequence));
+    return Uint32Array.from(places).sort();
+  }
 }
 
 /**

@@ -8,20 +8,14 @@
  */
 import { equalBytes, fromHex, toHex } from '../base/bytes.ts';
 import type { BatchId } from '../base/ids.ts';
-import { mailboxPartsMax } from '../base/limits.ts';
+import { mailboxPartsMax, packBatchesMax } from '../base/limits.ts';
 import { covers, type ReadonlyVectorClock } from '../clocks/vector-clock.ts';
+import type { BatchLog } from '../sync/batch-log.ts';
 import { decodeBatch, isPack, isSigned, signedMessage, type Batch } from '../sync/batch.ts';
-import {
-  coverageByChain,
-  coverageByNumber,
-  inCausalOrder,
-  runsOf,
-  type Coverage,
-  type Run,
-} from './coverage.ts';
+import { inCausalOrder, runsOf, Coverage, type Run, countIn, isLogged } from './coverage.ts';
 import type { MailboxKeys } from './keys.ts';
 import { partIdOf, type Part } from './messages.ts';
-import { batchesIn, failureOf, isFull, openPart, putPart } from './parts.ts';
+import { failureOf, isFull, openPart, putPart, type Content, contentOf, runsOfAll } from './parts.ts';
 import { wait, type Log, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
 import type { Item } from '../sync/packs/items.ts';
 import { rangesOf } from '../sync/packs/key.ts';
@@ -54,6 +48,7 @@ const plainBytesMin = 128;
 export class Exchange {
   readonly #ports: MailboxPorts;
   readonly #log: Log;
+  readonly #batchLog: BatchLog;
   readonly #keys: MailboxKeys;
   readonly #device: string;
   #parts: readonly Part[] = [];
@@ -69,10 +64,11 @@ export class Exchange {
   constructor(ports: MailboxPorts, log: Log, keys: MailboxKeys, noted: Iterable<[string, Summary]> = []) {
     this.#ports = ports;
     this.#log = log;
+    this.#batchLog = log.inspect(parts => parts.log);
     this.#keys = keys;
     this.#device = toHex(ports.deviceKey);
     // The disk may have lost what was taken, or another tab took it.
-    this.#summaries = new Map([...noted].filter(([, { runs }]) => runs.every(({ last }) => log.has(last))));
+    this.#summaries = new Map([...noted].filter(([, { runs }]) => runs.every(run => isLogged(log, run))));
   }
 
   /** As the host last listed them, with our uploads since. */
@@ -181,8 +177,9 @@ export class Exchange {
       ),
     );
     if (offered.size > 0) yield* wait(this.#ports.take([...offered].map(({ bytes }) => bytes)));
-    const ours = this.#inMemory();
     for (const [id, part] of open) {
+      const places = part.batches.flatMap(batch => this.#batchLog.delivered.placeOf(batch.id, batch) ?? []);
+      const ours = new Map((yield* this.#readAll(places)).map(batch => [batch.id, batch]));
       const genuine: Batch[] = [];
       for (const batch of part.batches) if (yield* this.#isGenuine(batch, ours)) genuine.push(batch);
       const runs = [...runsOf(genuine), ...part.packs.flatMap(pack => pack.runs)];
@@ -216,16 +213,47 @@ export class Exchange {
   /** Uploads what the disk has and the mailbox lacked at the last fetch; with `upTo`, nothing later than that. */
   *upload(upTo?: ReadonlyVectorClock): Steps<MailboxFailure | undefined> {
     const { owner } = yield* wait(this.#ports.uploadKey(this.#keys.name));
-    const lacking = yield* this.#select(this.#reliableRuns(), false);
-    const parts = inParts(this.#itemsOf(upTo ? lacking.filter(batch => isWithin(upTo, batch)) : lacking));
+    const lacking = this.#coverageOf(this.#reliableRuns()).gaps(this.#log.durableClock);
+    let failure = yield* this.#putAll(lacking, batches =>
+      this.#itemsOf(upTo ? batches.filter(batch => isWithin(upTo, batch)) : batches),
+    );
     // A first part reserves the room for a lock.
-    if (parts.length === 0 && !this.#parts.some(part => part.owner === owner)) parts.push([]);
-    for (const batches of parts) {
-      const failure = yield* this.#put(batches, []);
-      if (failure !== undefined && isFull(failure)) yield* this.#noteOverflow();
-      if (failure !== undefined) return failure;
+    if (failure === undefined && !this.#parts.some(part => part.owner === owner))
+      failure = yield* this.#put([], []);
+    if (failure !== undefined && isFull(failure)) yield* this.#noteOverflow();
+    return failure;
+  }
+
+  /** Reads the batches at `places` a pack at a time, and uploads a part whenever one is full. */
+  *#putAll(
+    places: Uint32Array,
+    itemsOf: (batches: Batch[]) => readonly (Batch | Item)[],
+  ): Steps<MailboxFailure | undefined> {
+    const sentPacks = new Set<string>();
+    let part: Content[] = [];
+    let size = 0;
+    for (let done = 0; done < places.length;) {
+      const read = yield* wait(this.#ports.readSome([...places.subarray(done, done + packBatchesMax)]));
+      done += read.length;
+      for (const item of itemsOf(read.filter(batch => batch !== undefined))) {
+        if (part.length > 0 && size + item.bytes.length > partBytesTarget) {
+          const failure = yield* this.#put(part, []);
+          if (failure !== undefined) return failure;
+          part = [];
+          size = 0;
+          sentPacks.clear();
+        }
+        const { bytes, runs } = contentOf(item);
+        // A stored pack reaches into the next read.
+        const key =
+          'batches' in item && item.batches[0]?.pack?.bytes === bytes ? item.batches[0].pack.key : undefined;
+        const isSent = key !== undefined && sentPacks.has(key);
+        if (key !== undefined) sentPacks.add(key);
+        part.push({ bytes: isSent ? new Uint8Array() : bytes, runs });
+        if (!isSent) size += bytes.length;
+      }
     }
-    return undefined;
+    return part.length > 0 ? yield* this.#put(part, []) : undefined;
   }
 
   /** The note is a lock part without batches, since a full mailbox still has room for that. */
@@ -286,68 +314,46 @@ export class Exchange {
   }
 
   #batchCountOf(partId: string): number {
-    return coverageByNumber(this.#summaries.get(partId)?.runs ?? []).count;
+    return countIn(this.#summaries.get(partId)?.runs ?? []);
   }
 
   /** All that these parts hold, from the log. Undefined if some of it cannot be had. */
-  *#contentsOf(partIds: readonly string[]): Steps<(Batch | Item)[] | undefined> {
-    const runs = partIds.flatMap(id => this.#summaries.get(id)?.runs ?? []);
-    const items = this.#itemsOf(yield* this.#select(runs, true));
-    const batches = batchesIn(items);
-    const ids = new Set(batches.map(({ id }) => id));
-    const isWhole =
-      batches.length === this.#coverageOf(runs).count && runs.every(({ last }) => ids.has(last));
-    return isWhole ? items : undefined;
+  *#contentsOf(partIds: readonly string[]): Steps<Content[] | undefined> {
+    const places = this.#coverageOf(partIds.flatMap(id => this.#summaries.get(id)?.runs ?? [])).places();
+    if ((places.at(-1) ?? -1) >= this.#batchLog.firstBeyond(this.#log.durableClock)) return undefined;
+    const contents = this.#itemsOf(yield* this.#readAll([...places])).map(contentOf);
+    return countIn(runsOfAll(contents)) === places.length ? contents : undefined;
   }
-
   /** Until the space is compacted, a batch waits for its signature. */
   #itemsOf(batches: readonly Batch[]): (Batch | Item)[] {
     return this.#ports.packer?.()?.itemsOf(batches) ?? batches.filter(isSigned);
   }
 
   /** The batches are chosen before the key is checked, so none is from after a lock. */
-  *#put(batches: readonly (Batch | Item)[], replaces: readonly string[]): Steps<MailboxFailure | undefined> {
+  *#put(batches: readonly Content[], replaces: readonly string[]): Steps<MailboxFailure | undefined> {
     if (!(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
     const seenLocks = this.#parts.flatMap(({ id, isLock }) => (isLock && this.#summaries.has(id) ? id : []));
     const part = yield* putPart(this.#ports, this.#keys, batches, { isLock: false, replaces, seenLocks });
     if (typeof part === 'string') return part;
-    this.#summaries.set(part.id, { device: this.#device, runs: runsOf(batchesIn(batches)) });
+    this.#summaries.set(part.id, { device: this.#device, runs: runsOfAll(batches) });
     this.#listed([...this.#parts.filter(({ id }) => !replaces.includes(id)), part]);
     return undefined;
   }
 
-  /** The batches on the disk that are in `runs`, or those that are not, in the order of delivery. */
-  *#select(runs: readonly Run[], isIn: boolean): Steps<Batch[]> {
-    const { delivered } = this.#log;
-    const find = (): { batches: Batch[]; isAll: boolean } => {
-      const coverage = this.#coverageOf(runs);
-      const batches: Batch[] = [];
-      for (const batch of this.#inMemory().values()) if (coverage.has(batch) === isIn) batches.push(batch);
-      return {
-        batches,
-        isAll: batches.length === (isIn ? coverage.count : delivered.length - coverage.count),
-      };
-    };
-    let found = find();
-    while (!found.isAll && (yield* wait(this.#ports.readFurther?.())) === true) found = find();
-    if (!found.isAll) {
-      yield* wait(this.#ports.readLog());
-      found = find();
-    }
-    const wanted = new Set(found.batches);
-    return wanted.size === 0 ? [] : [...this.#log.storedBeyond(new Map())].filter(batch => wanted.has(batch));
+  /** For the batches of a few parts. Lost ones are left out. */
+  *#readAll(places: readonly number[]): Steps<Batch[]> {
+    let batches: (Batch | undefined)[] = [];
+    while (batches.length < places.length)
+      batches = batches.concat(yield* wait(this.#ports.readSome(places.slice(batches.length))));
+    return batches.filter(batch => batch !== undefined);
   }
 
   // ── What the mailbox holds ────────────────────────────────────────────────────────────────────────────────
 
   /** Whether it holds all batches that `clock` counts. After a fork, it must hold the whole log. */
   holds(clock: ReadonlyVectorClock): boolean {
-    if (this.#log.forkedDevices.size > 0) return this.#covered === this.#log.delivered.length;
-    const runs = this.#reliableRuns().map(run => ({
-      ...run,
-      to: Math.min(run.to, clock.get(run.replicaId) ?? 0),
-    }));
-    return coverageByNumber(runs).count === [...clock.values()].reduce((sum, count) => sum + count, 0);
+    if (this.#batchLog.forked.size > 0) return this.#covered === this.#log.delivered.length;
+    return this.#coverageOf(this.#reliableRuns()).covers(clock);
   }
 
   /** An owner can withdraw its parts, so only those of writers are relied on. */
@@ -364,16 +370,7 @@ export class Exchange {
     this.#covered = this.#coverageOf(this.#reliableRuns()).count;
   }
   #coverageOf(runs: readonly Run[]): Coverage {
-    return this.#log.forkedDevices.size === 0
-      ? coverageByNumber(runs)
-      : coverageByChain(runs, this.#inMemory());
-  }
-  #inMemory(): Map<BatchId, Batch> {
-    const batches = new Map<BatchId, Batch>();
-    const { delivered } = this.#log;
-    for (const batch of delivered.inMemory?.() ?? delivered)
-      if (batch !== undefined) batches.set(batch.id, batch);
-    return batches;
+    return new Coverage(this.#batchLog, runs);
   }
 }
 
@@ -384,19 +381,4 @@ function isWithin(clock: ReadonlyVectorClock, batch: Batch): boolean {
   return ranges.every(({ replicaId, from, count }) => from + count <= (clock.get(replicaId) ?? 0));
 }
 
-const sizeOf = (items: readonly (Batch | Item)[]): number =>
-  items.reduce((sum, { bytes }) => sum + bytes.length, 0);
-
-function inParts(batches: readonly (Batch | Item)[]): (Batch | Item)[][] {
-  const parts: (Batch | Item)[][] = [];
-  let left = 0;
-  for (const batch of batches) {
-    if (batch.bytes.length > left) {
-      parts.push([]);
-      left = partBytesTarget;
-    }
-    parts.at(-1)?.push(batch);
-    left -= batch.bytes.length;
-  }
-  return parts;
-}
+const sizeOf = (items: readonly Content[]): number => items.reduce((sum, { bytes }) => sum + bytes.length, 0);

@@ -3,7 +3,7 @@ import { concatBytes, toHex } from '../base/bytes.ts';
 import { isWeakKey } from '../base/weak-keys.ts';
 import type { ReadonlyVectorClock } from '../clocks/vector-clock.ts';
 import type { Batch } from '../sync/batch.ts';
-import { runsOf } from './coverage.ts';
+import { runsOf, type LinkedRun, type Run, joinRuns } from './coverage.ts';
 import { maskDeviceKey, vouchedMessage, voucherBytes, type MailboxKeys } from './keys.ts';
 import { partIdOf, signedPut, type Part, type Put } from './messages.ts';
 import { wait, type MailboxFailure, type MailboxPorts, type Reply, type Steps } from './ports.ts';
@@ -14,25 +14,37 @@ export const failureOf = (reply: Reply): MailboxFailure =>
 
 export const isFull = (failure: MailboxFailure): boolean => failure.endsWith('-full');
 
-export const batchesIn = (items: readonly (Batch | Item)[]): Batch[] =>
-  items.flatMap(item => ('batches' in item ? item.batches : item));
+/** An item of a part, and what it holds. A part of packs has too many batches to keep them in memory. */
+export interface Content {
+  /** Empty if an earlier item holds these runs too. */
+  readonly bytes: Uint8Array;
+  readonly runs: readonly LinkedRun[];
+}
+
+export const contentOf = (item: Batch | Item): Content => ({
+  bytes: item.bytes,
+  runs: runsOf('batches' in item ? item.batches : [item]),
+});
+
+export const runsOfAll = (contents: readonly Content[]): Run[] =>
+  joinRuns(contents.flatMap(({ runs }) => runs));
 
 /** Returns the part once the host has it. `clock`: only for an overflow note. */
 export function* putPart(
   ports: MailboxPorts,
   keys: MailboxKeys,
-  items: readonly (Batch | Item)[],
+  items: readonly (Batch | Content)[],
   terms: Pick<Put, 'isLock' | 'replaces' | 'seenLocks'>,
   clock?: ReadonlyVectorClock,
 ): Steps<Part | MailboxFailure> {
   const { crypto, spaceId, deviceKey } = ports;
   const { owner } = yield* wait(ports.uploadKey(keys.name));
-  const runs = runsOf(batchesIn(items));
+  const runs = runsOfAll(items.map(item => ('runs' in item ? item : contentOf(item))));
   const backup = {
     spaceId,
     since: new Map(runs.flatMap(({ replicaId, from }) => (from > 0 ? [[replicaId, from] as const] : []))),
     clock: clock ?? new Map(runs.map(({ replicaId, to }) => [replicaId, to])),
-    batches: items.map(({ bytes }) => bytes),
+    batches: items.map(({ bytes }) => bytes).filter(({ length }) => length > 0),
   };
   const bytes = concatBytes(
     maskDeviceKey(crypto, keys, owner, deviceKey),

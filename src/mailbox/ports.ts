@@ -3,10 +3,12 @@
  * yield whatever a port returns. A tab awaits that value; the simulator's ports answer at once, and
  * it may abandon a generator at any yield, which is a crash.
  */
-import type { BatchId, DeviceId, ReplicaId, SpaceId } from '../base/ids.ts';
+import type { BatchId, ReplicaId, SpaceId } from '../base/ids.ts';
 import type { Crypto } from '../base/ports.ts';
 import type { ReadonlyVectorClock } from '../clocks/vector-clock.ts';
 import type { Backup } from '../sync/backup.ts';
+import type { BatchLog } from '../sync/batch-log.ts';
+import type { Numbered } from '../sync/branches.ts';
 import type { Deliveries } from '../sync/delivery-order.ts';
 import type { Answer, Refusal, Request } from './messages.ts';
 import type { Batch } from '../sync/batch.ts';
@@ -31,7 +33,7 @@ export type Reply =
 /** What an exchange reads of a `Replica`. */
 export interface Log {
   readonly delivered: Deliveries;
-  readonly forkedDevices: ReadonlySet<DeviceId>;
+
   readonly gate:
     | {
         mayWrite(deviceKey: Uint8Array): boolean;
@@ -40,10 +42,10 @@ export interface Log {
       }
     | undefined;
   readonly durableClock: ReadonlyVectorClock;
-  has(id: BatchId, batch?: Batch): boolean;
+  has(id: BatchId, batch?: Numbered): boolean;
   lacks(clock: ReadonlyVectorClock): number;
   keyOf(replicaId: ReplicaId): Uint8Array | undefined;
-  storedBeyond(clock: ReadonlyVectorClock): Iterable<Batch>;
+  inspect<Value>(read: (parts: { readonly log: BatchLog }) => Value): Value;
 }
 
 /** An Ed25519 key of this device for one mailbox alone. */
@@ -71,10 +73,8 @@ export interface MailboxPorts {
   takePack?(bytes: Uint8Array): Later<TakenPack | undefined>;
   /** Undefined until the space is compacted: so long, versions without packs can read the mailbox. */
   packer?(): { itemsOf(batches: readonly Batch[]): Item[] } | undefined;
-  /** Brings more of the log's end into memory. False if there is no more to be had that way. */
-  readFurther?(): Later<boolean>;
-  /** Brings the whole log into memory, as far as the disk gives it back. */
-  readLog(): Later<unknown>;
+  /** As `History.readSome`. */
+  readSome(places: readonly number[]): Later<(Batch | undefined)[]>;
   /** Untrusted bytes that claim to be locks. */
   hearLocks(locks: readonly Uint8Array[]): Later<unknown>;
   /** False once any tab of the device has a lock that replaces this key, or that leaves it out. */

@@ -86,7 +86,7 @@ describe('a log that two have written', () => {
     expect(after.text().length).toBe(5);
   });
 
-  test('[SYNC92] the past of a text has both branches, and each character its author', () => {
+  test('[SYNC92] the past of a text has both branches', () => {
     const { certificate, one, other } = copied();
     const lone = new Lone();
     const timelineOf = () => new TextTimeline(lone.replica.text(page), page, lone.replica);
@@ -100,8 +100,6 @@ describe('a log that two have written', () => {
     expect(after.moments().map(({ replicaId }) => replicaId)).toEqual(Array(3).fill(one.replicaId));
     expect(after.textAt(2)).toBe('more left ');
     expect(after.textAt(3)).toBe(lone.text());
-    for (let index = 0; index < lone.text().length; index++)
-      expect(after.authorAt(index)?.replicaId).toBe(one.replicaId);
   });
 
   test('[SYNC53] what goes into a file holds both branches, and what is beyond a clock that knows one is the other', () => {

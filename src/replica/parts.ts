@@ -26,7 +26,7 @@ import type { Profile } from './peers/profile.ts';
 import { Inbox } from './log/inbox.ts';
 import { Admission } from './locks/admission.ts';
 import { HistoryPort } from './history/history-port.ts';
-import type { History, Past } from './history/history.ts';
+import type { History } from './history/history.ts';
 
 interface Connection {
   isOnline: boolean;
@@ -78,7 +78,7 @@ export class Parts {
     );
     this.log = new BatchLog(crypto, {
       split: split => this.delivery.split(split),
-      holdsBack: (batch, splits) => this.own.holdsBack(batch, splits),
+      holdsBack: (batch, forkPlace) => this.own.holdsBack(batch, forkPlace),
       isRoot: batch => gate?.isRoot(batch),
     });
     this.fresh = new FreshBatches(this.log);
@@ -113,7 +113,7 @@ export class Parts {
       documents: () => this.delivery.documents,
       resumed: () => this.loader.resumed,
       certify: batch => this.delivery.certify(batch),
-      isHere: from => this.past(from) === 'here',
+      prepareFork: place => this.history?.prepareFork(place) ?? true,
     });
     const { own } = this;
     this.delivery = new Delivery({
@@ -121,6 +121,7 @@ export class Parts {
       own,
       carets,
       isReading: () => this.loader.isReading,
+      forkPrefix: () => this.history?.forkPrefix,
       certified: author => this.inbox.certified(author),
       parted: () => {
         this.loader.snapshotProof?.stop();
@@ -231,11 +232,6 @@ export class Parts {
       else this.admission.admit(received);
     }
     this.#peerNetwork?.exchange.verifiedSome();
-  }
-
-  /** A short log is always in memory. */
-  past(from: number): Past {
-    return this.history?.past(from) ?? 'here';
   }
 
   // ── What the disk has done ────────────────────────────────────────────────────────────────────────────────

@@ -1,4 +1,5 @@
 /** The queries of a replica: its documents, log, disk and peers. `Replica` adds the commands. */
+import type { Numbered, Named } from '../sync/branches.ts';
 import type { Subtree } from '../sync/merkle-nodes.ts';
 import type { BatchId, DeviceId, DocumentId, ReplicaId } from '../base/ids.ts';
 import type { Counters } from '../base/trace.ts';
@@ -17,7 +18,7 @@ import type { OwnLogState } from './log/own-log.ts';
 import type { PresenceState } from './peers/presence.ts';
 import type { Link } from './peers/peers.ts';
 import type { Verification } from './disk/snapshot-proof.ts';
-import type { History, Past } from './history/history.ts';
+import type { History } from './history/history.ts';
 import type { InboxUsage } from './log/inbox.ts';
 import type { Gate } from './locks/gate.ts';
 import type { Parts } from './parts.ts';
@@ -85,12 +86,20 @@ export class ReplicaView {
     return this.#parts.log.frontier;
   }
   /**
-   * Whether `delivered` is in memory from index `from` on. If not, it is loaded from disk and
-   * cached for a while; `status-changed` is emitted once it has loaded.
+   * For a search backwards through recent changes: doubles the end of `delivered` that is in memory, up to a
+   * limit. True while that is being read; `status-changed` follows. Older history is streamed by a `LogReader`.
    */
-  past(from = 0): Past {
-    if (this.verification.type === 'reading') return 'reading';
-    return this.#parts.past(from);
+  readFurther(): boolean {
+    if (this.verification.type === 'reading') return true;
+    return this.#parts.history?.readFurther() === true;
+  }
+  /** The clock name of a delivered batch's log. After a fork, that is not its author. */
+  nameOf(batch: Named): ReplicaId {
+    return this.#parts.log.nameOf(batch);
+  }
+  /** The sequence number with which this branch of a forked log begins; 0 for any other log. */
+  baseOf(name: ReplicaId): number {
+    return this.#parts.log.branchNamed(name)?.base ?? 0;
   }
   /** Undefined while the log is short. */
   get history(): History | undefined {
@@ -161,7 +170,7 @@ export class ReplicaView {
     return this.#parts.log.countLacked(clock);
   }
   /** Whether this batch is part of the documents here. */
-  has(id: BatchId, batch?: Batch): boolean {
+  has(id: BatchId, batch?: Numbered): boolean {
     return this.#parts.loader.ends.has(id, batch);
   }
   /** For reading only. History and erasure change a replica through their ports. */
@@ -241,7 +250,7 @@ export class ReplicaView {
 
   /**
    * What the disk holds and `clock` lacks, in an order that meets every dependency. It
-   * covers only what is in memory, so ask `past` first.
+   * covers only what is in memory, which is all of a short log.
    */
   *storedBeyond(clock: ReadonlyVectorClock): Iterable<Batch> {
     for (const batch of this.#parts.log.delivered.inMemory()) {
@@ -251,12 +260,10 @@ export class ReplicaView {
       if (durable && batch.sequence >= (clock.get(name) ?? 0)) yield batch;
     }
   }
-  /** The same as signed batches and packs, for a file. */
+  /** The same as bytes. */
   batchesBeyond(clock: ReadonlyVectorClock): Iterable<Uint8Array> {
-    const batches = [...this.storedBeyond(clock)];
-    return this.#parts.history?.export(batches) ?? batches.map(({ bytes }) => bytes);
+    return [...this.storedBeyond(clock)].map(({ bytes }) => bytes);
   }
-
   /** The last batch written here. Record it at a clean shutdown to detect a lost tail later. */
   get ownEnd(): BatchId | undefined {
     return this.#parts.own.end;
@@ -273,11 +280,6 @@ export class ReplicaView {
   /** Whether there are local edits or records that no batch of the log holds yet. */
   get isBatching(): boolean {
     return this.#parts.delivery.documents.hasPending || this.#parts.own.records.length > 0;
-  }
-
-  /** A batch waits although all that it builds on is here. One that shows a fork waits for `past`. */
-  get isHoldingBack(): boolean {
-    return this.#parts.log.isHoldingBack;
   }
 
   /** How much received data is buffered, for checks of the limits. */

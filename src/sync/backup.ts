@@ -40,12 +40,23 @@ export interface Backup {
 
 // ── What is sealed ──────────────────────────────────────────────────────────────────────────────────────────
 
-export function encodeBackup({ spaceId, since, clock, batches }: Backup): Uint8Array<ArrayBuffer> {
+export const encodeBackup = (backup: Backup): Uint8Array<ArrayBuffer> =>
+  concatBytes(encodeBackupHead(backup, backup.batches.length), encodeBackupItems(backup.batches));
+
+/** What comes before `count` items. */
+export function encodeBackupHead(
+  { spaceId, since, clock }: Omit<Backup, 'batches'>,
+  count: number,
+): Uint8Array<ArrayBuffer> {
   const writer = new Writer().id(spaceId);
   writeClock(writer, since);
   writeClock(writer, clock);
-  writer.varUint(batches.length);
-  for (const batch of batches) writer.varBytes(batch);
+  return writer.varUint(count).finish();
+}
+
+export function encodeBackupItems(items: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
+  const writer = new Writer();
+  for (const item of items) writer.varBytes(item);
   return writer.finish();
 }
 
@@ -128,7 +139,7 @@ export function decodeFile(crypto: Crypto, storageKey: Uint8Array, file: Uint8Ar
 }
 
 /** The nonce of the n-th chunk: 7 zero bytes, its number, and 1 if it is the last. */
-function chunkNonce(n: number, last: boolean): Uint8Array<ArrayBuffer> {
+export function chunkNonce(n: number, last: boolean): Uint8Array<ArrayBuffer> {
   const nonce = new Uint8Array(12);
   new DataView(nonce.buffer).setUint32(7, n);
   nonce[11] = last ? 1 : 0;

@@ -7,7 +7,7 @@
  * can replay the order of delivery.
  *
  * A log that two replicas have written has branches (`branches.ts`), each with its own name in the
- * clock. A log can part only while everything that the disk has is in memory, since the names in it
+ * clock. A log can part only while memory has everything from that place on, since the names in it
  * are read again.
  */
 import { assert } from '../base/assert.ts';
@@ -16,7 +16,7 @@ import { branchesMax, clockEntriesMax } from '../base/limits.ts';
 import type { Crypto } from '../base/ports.ts';
 import type { ReadonlyVectorClock, VectorClock } from '../clocks/vector-clock.ts';
 import type { Batch } from './batch.ts';
-import { Branches, countOf, endOf, type Branch, type LogTail } from './branches.ts';
+import { Branches, countOf, endOf, type Branch, type LogTail, type Numbered } from './branches.ts';
 import { DeliveryOrder, type Delivered, type Known } from './delivery-order.ts';
 import { HeldClock } from './held-clock.ts';
 import { Pasts, type Reading } from './pasts.ts';
@@ -54,9 +54,9 @@ export interface BatchLogHooks {
   readonly split?: (split: Split) => void;
   /**
    * Asked before a batch of others is delivered. If true, the batch waits until `release`.
-   * `splits`: a log would part, and everything that names its operations would have to be renamed.
+   * `forkPlace`: a log would part before the batch at this place, and all from there on would be renamed.
    */
-  readonly holdsBack?: (batch: Batch, splits: boolean) => boolean;
+  readonly holdsBack?: (batch: Batch, forkPlace: number | undefined) => boolean;
   /** What this batch builds on was erased, so it waits for nothing. */
   readonly isRoot?: (batch: Batch) => boolean | undefined;
 }
@@ -69,7 +69,7 @@ export class BatchLog {
   /** Replaying them in this order meets every dependency. */
   readonly delivered: DeliveryOrder;
   readonly #branches: Branches;
-  readonly #pasts: Pasts;
+  readonly pasts: Pasts;
   readonly #clock: VectorClock = new Map();
   readonly #frontier = new Set<BatchId>();
   readonly #waiting = new Waiting();
@@ -78,9 +78,9 @@ export class BatchLog {
 
   constructor(crypto: Crypto, hooks: BatchLogHooks = {}) {
     this.#hooks = hooks;
-    this.#branches = new Branches(crypto, id => this.placeOf(id));
-    this.delivered = new DeliveryOrder(this.#branches);
-    this.#pasts = new Pasts(this.#branches, this.delivered);
+    this.#branches = new Branches(crypto, batch => this.delivered.placeOf(batch.id, batch));
+    this.delivered = new DeliveryOrder();
+    this.pasts = new Pasts(this.#branches, this.delivered, place => this.branchAt(place));
     this.seals = new Seals({ crypto, find: id => this.find(id), nameOf: batch => this.nameOf(batch) });
   }
 
@@ -93,6 +93,17 @@ export class BatchLog {
   }
   branchNamed(name: ReplicaId): Branch | undefined {
     return this.#branches.named(name);
+  }
+  /** As `Branches.allOf`. */
+  branchesOf(author: ReplicaId): Branch[] {
+    return this.#branches.allOf(author);
+  }
+  /** The branch of the batch at this place, which must exist. */
+  branchAt(place: number): Branch {
+    const { replicaId, sequence } = this.at(place);
+    return this.branchesOf(replicaId).find(
+      ({ base, places }) => places.at(sequence - base) === place,
+    ) as Branch;
   }
   get waitingCount(): number {
     return this.#waiting.size;
@@ -109,7 +120,7 @@ export class BatchLog {
     return this.#branches.forked;
   }
   /** `batch`: as in `DeliveryOrder.placeOf`. */
-  has(id: BatchId, batch?: Batch): boolean {
+  has(id: BatchId, batch?: Numbered): boolean {
     return !this.#waiting.has(id) && this.delivered.placeOf(id, batch) !== undefined;
   }
   isWaiting(id: BatchId): boolean {
@@ -133,8 +144,8 @@ export class BatchLog {
   }
   /** The clock name of the log of the batch at this place. */
   nameAt(place: number): ReplicaId {
-    const batch = this.delivered.at(place);
-    return batch === undefined ? this.at(place).replicaId : this.nameOf(batch);
+    const { replicaId } = this.at(place);
+    return this.forked.has(replicaId) ? this.branchAt(place).name : replicaId;
   }
   /** The end of the log or branch with this clock name. */
   tailOf(name: ReplicaId): LogTail | undefined {
@@ -196,7 +207,7 @@ export class BatchLog {
    * hold as they stand.
    */
   readingOf(batch: Batch): Reading | undefined {
-    return this.forked.size === 0 ? undefined : this.#pasts.readingOf(batch);
+    return this.forked.size === 0 ? undefined : this.pasts.readingOf(batch);
   }
 
   /**
@@ -326,15 +337,17 @@ export class BatchLog {
     this.#loading = false;
   }
 
-  /** Adds a log as a checkpoint has it. */
-  resume(replicaId: ReplicaId, places: Branch['places'], tail: LogTail): void {
-    Object.assign(this.#branches.begin({ replicaId, sequence: 0, id: tail.id }, undefined), { places, tail });
-    this.#clock.set(replicaId, places.length);
+  /** Adds a log as a checkpoint has it, or a branch after its `parent`. */
+  resume(name: ReplicaId, places: Branch['places'], tail: LogTail | undefined, parent?: ReplicaId): void {
+    const branch = this.#branches.resume(name, parent && this.branchNamed(parent));
+    Object.assign(branch, { places, tail });
+    if (places.length > 0) this.#clock.set(name, countOf(branch));
   }
 
   #holdsBack(batch: Batch, spot: Spot): boolean {
     if (this.#loading) return spot.type === 'split' && !this.delivered.isWhole;
-    return this.#hooks.holdsBack?.(batch, spot.type === 'split') === true;
+    const forkPlace = spot.type === 'split' ? this.placeIn(spot.branch.name, spot.at) : undefined;
+    return this.#hooks.holdsBack?.(batch, forkPlace) === true;
   }
 
   #judge(batch: Batch): Spot | Exclude<Admission, 'delivered' | 'overflow'> {
@@ -400,7 +413,7 @@ export class BatchLog {
   }
 
   #append(batch: Batch, spot: Spot): void {
-    const branch = this.#branchAt(batch, spot);
+    const branch = this.#branchFor(batch, spot);
     branch.tail = { id: batch.id, nextCounter: endOf(branch) + countersOf(batch) };
     branch.places.push(this.delivered.length);
     this.delivered.push(batch);
@@ -411,16 +424,18 @@ export class BatchLog {
     this.seals.note(batch);
   }
 
-  #branchAt(batch: Batch, spot: Spot): Branch {
+  #branchFor(batch: Batch, spot: Spot): Branch {
     if (spot.type === 'end') return spot.branch;
     if (spot.type === 'split' || spot.parent !== undefined) this.#splits++;
     if (spot.type === 'begin') return this.#branches.begin(batch, spot.parent);
     const { branch, at } = spot;
-    assert(this.delivered.isWhole, 'names are read anew from all that there is');
-    const { id, previous } = this.delivered.at(branch.places.at(at - branch.base) ?? Infinity) as Batch;
+    const place = this.placeIn(branch.name, at);
+    assert(this.delivered.heldFrom <= place, 'memory has all batches whose names change');
+    const { id, previous } = this.delivered.at(place) as Batch;
     const tail = previous && { id: previous, nextCounter: counterAfter(previous, this.delivered) as number };
+    this.pasts.forgetFrom(place);
     const rest = this.#branches.split(branch, at, id, tail);
-    this.#pasts.forget();
+
     this.#clock.set(rest.name, countOf(rest));
     if (at > 0) this.#clock.set(branch.name, at);
     else this.#clock.delete(branch.name);

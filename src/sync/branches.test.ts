@@ -198,7 +198,7 @@ describe('forks', () => {
 
   test('[SYNC56] a fork waits while it is held back, and is taken when it is not', () => {
     let isHeld = true;
-    const log = new BatchLog(nobleCrypto, { holdsBack: (_, splits) => splits && isHeld });
+    const log = new BatchLog(nobleCrypto, { holdsBack: (_, forkPlace) => forkPlace !== undefined && isHeld });
     const first = after(0, undefined);
     const [one, other] = [after(0, first), after(0, first)];
     const next = after(0, other);

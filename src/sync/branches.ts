@@ -60,11 +60,12 @@ export function countOf({ base, places }: Branch): number {
   return base + places.length;
 }
 
-type Named = Pick<Batch, 'replicaId' | 'sequence' | 'id'>;
+export type Numbered = Pick<Batch, 'replicaId' | 'sequence'>;
+export type Named = Numbered & Pick<Batch, 'id'>;
 
 export class Branches {
   readonly #crypto: Crypto;
-  readonly #placeOf: (id: BatchId) => number | undefined;
+  readonly #placeOf: (batch: Named) => number | undefined;
   /** By author, its log up to where it first parts. */
   readonly #stems = new Map<ReplicaId, Branch>();
   readonly #byName = new Map<ReplicaId, Branch>();
@@ -72,7 +73,7 @@ export class Branches {
   readonly #forked = new Map<ReplicaId, number>();
 
   /** `placeOf`: where a delivered batch stands in the order of delivery. */
-  constructor(crypto: Crypto, placeOf: (id: BatchId) => number | undefined) {
+  constructor(crypto: Crypto, placeOf: (batch: Named) => number | undefined) {
     this.#crypto = crypto;
     this.#placeOf = placeOf;
   }
@@ -94,8 +95,25 @@ export class Branches {
   /** The branch that holds this batch. */
   of(batch: Named): Branch | undefined {
     const stem = this.#stems.get(batch.replicaId);
-    const place = stem && this.#placeOf(batch.id);
+    const place = stem && this.#placeOf(batch);
     return place === undefined ? undefined : find(stem, batch.sequence, place);
+  }
+
+  /** The stem of a log and all its branches, each after its parent. */
+  allOf(author: ReplicaId): Branch[] {
+    const stem = this.#stems.get(author);
+    const all = stem === undefined ? [] : [stem];
+    // The loop also visits what it adds.
+    for (const { children } of all) all.push(...children);
+    return all;
+  }
+
+  /** Adds a branch as a checkpoint has it, after its parent. */
+  resume(name: ReplicaId, parent: Branch | undefined): Branch {
+    return this.#open(
+      { name, author: parent?.author ?? name, parent, base: parent ? countOf(parent) : 0 },
+      parent,
+    );
   }
 
   /** A log begins, or a branch at the end of `parent`. */

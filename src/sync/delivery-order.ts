@@ -5,7 +5,7 @@
  */
 import type { BatchId, ReplicaId } from '../base/ids.ts';
 import type { Batch } from './batch.ts';
-import type { Branches } from './branches.ts';
+import type { Numbered } from './branches.ts';
 
 /** What is known of a delivered batch, wherever it is. */
 export interface Delivered {
@@ -24,7 +24,7 @@ export type Known = Delivered & { readonly id: BatchId };
 export interface Shelf {
   readonly size: number;
   at(place: number): Delivered;
-  placeOf(id: BatchId, batch?: Batch): number | undefined;
+  placeOf(id: BatchId, batch?: Numbered): number | undefined;
 }
 
 /** Batches in the order of delivery, read like an array. Undefined entries are on the disk only. */
@@ -37,7 +37,6 @@ export interface Deliveries extends Iterable<Batch | undefined> {
 }
 
 export class DeliveryOrder implements Deliveries {
-  readonly #branches: Branches;
   #shelf: Shelf | undefined;
   /** The batches in memory, by place. */
   readonly #batches = new Map<number, Batch>();
@@ -45,10 +44,6 @@ export class DeliveryOrder implements Deliveries {
   readonly #places = new Map<BatchId, number>();
   #length = 0;
   #heldFrom = 0;
-
-  constructor(branches: Branches) {
-    this.#branches = branches;
-  }
 
   get length(): number {
     return this.#length;
@@ -73,7 +68,7 @@ export class DeliveryOrder implements Deliveries {
     this.#batches.set(this.#length++, batch);
   }
   /** `batch`: the one with this id, if it is at hand. In a long log that saves a search. */
-  placeOf(id: BatchId, batch?: Batch): number | undefined {
+  placeOf(id: BatchId, batch?: Numbered): number | undefined {
     return this.#places.get(id) ?? (this.isWhole ? undefined : this.#shelf?.placeOf(id, batch));
   }
   /** Undefined if memory does not have it. */
@@ -113,12 +108,8 @@ export class DeliveryOrder implements Deliveries {
     return this.#heldFrom === 0;
   }
 
-  /**
-   * The shelf covers the first `count` batches, so memory drops them. If a log has parted, everything
-   * stays, because the names in it are read again.
-   */
+  /** The shelf covers the first `count` batches, so memory drops them. */
   letGo(count: number, stays?: (batch: Batch) => boolean): void {
-    if (this.#branches.forked.size > 0) return;
     for (; this.#heldFrom < count; this.#heldFrom++) {
       const batch = this.#batches.get(this.#heldFrom);
       if (batch === undefined) continue;

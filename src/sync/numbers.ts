@@ -47,3 +47,7 @@ export class Numbers {
     this.#numbers = numbers;
   }
 }
+
+/** The numbers with `from <= n < to`. */
+export const span = (from: number, to: number): number[] =>
+  Array.from({ length: Math.max(0, to - from) }, (_, n) => from + n);

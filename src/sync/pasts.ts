@@ -8,10 +8,10 @@
  * in its past. An author who knew of the fork used the branches' own names. No honest author writes
  * anything that is still ambiguous after that.
  */
-import type { BatchId, ReplicaId } from '../base/ids.ts';
+import type { ReplicaId } from '../base/ids.ts';
 import type { Batch } from './batch.ts';
 import { endOf, startOf, type Branch, type Branches } from './branches.ts';
-import type { Deliveries } from './delivery-order.ts';
+import type { DeliveryOrder } from './delivery-order.ts';
 
 /**
  * Where an operation is: under this name. `room`: how many counters from there on are there too.
@@ -51,32 +51,56 @@ const byLog: Counting = { start: startOf, end: endOf };
 type Past = ReadonlySet<Branch>;
 const nothing: Past = new Set();
 
+/** From this place on, the batches of one branch have these branches of forked logs in their past, their own included. */
+export interface PastStep {
+  readonly place: number;
+  readonly past: Past;
+}
+
 export class Pasts {
   readonly #branches: Branches;
-  readonly #delivered: Deliveries;
-  /**
-   * For each batch, the branches of forked logs that have batches in its past, itself included.
-   * Most batches share one set.
-   */
-  readonly #pastOf = new Map<BatchId, Past>();
-  #known = 0;
+  readonly #delivered: DeliveryOrder;
+  readonly #branchAt: (place: number) => Branch;
+  /** By ascending place. A past only grows along a log, so each has at most one step for each forked branch. */
+  readonly #steps = new Map<Branch, PastStep[]>();
+  /** The steps cover the places below this. Infinite until a log forks. Memory has all later batches. */
+  #known = Infinity;
 
-  constructor(branches: Branches, delivered: Deliveries) {
+  constructor(branches: Branches, delivered: DeliveryOrder, branchAt: (place: number) => Branch) {
     this.#branches = branches;
     this.#delivered = delivered;
+    this.#branchAt = branchAt;
   }
 
-  /** A log parts, so batches now have other branches in their past. */
-  forget(): void {
-    this.#pastOf.clear();
-    this.#known = 0;
+  /** A log is about to part, so the batches from `place` on get other branches in their past. */
+  forgetFrom(place: number): void {
+    this.#known = Math.min(this.#known, place);
+    for (const [branch, steps] of this.#steps)
+      this.#steps.set(
+        branch,
+        steps.filter(step => step.place < place),
+      );
+  }
+
+  /** For a checkpoint. */
+  save(): PastStep[] {
+    this.update();
+    return [...this.#steps.values()].flat();
+  }
+  restore(steps: readonly PastStep[]): void {
+    for (const step of steps) this.#add(step);
+    this.#known = this.#delivered.length;
+  }
+
+  /** Must be called before memory drops batches. */
+  update(): void {
+    for (; this.#known < this.#delivered.length; this.#known++) this.#note(this.#known);
   }
 
   /** How to read a delivered batch. */
   readingOf(batch: Batch): Reading {
-    for (; this.#known < this.#delivered.length; this.#known++)
-      this.#note(this.#delivered.at(this.#known) as Batch);
-    const past = this.#pastOf.get(batch.id) ?? nothing;
+    this.update();
+    const past = this.#pastAt(this.#delivered.placeOf(batch.id, batch));
     const branches = this.#branches;
     const namesBy = (counting: Counting): Names => ({
       meaningOf: (replicaId, counter) => {
@@ -92,15 +116,25 @@ export class Pasts {
     };
   }
 
-  #note(batch: Batch): void {
-    const { id, replicaId, previous, dependencies } = batch;
-    let past = (previous && this.#pastOf.get(previous)) ?? nothing;
-    for (const dependency of dependencies) past = union(past, this.#pastOf.get(dependency) ?? nothing);
-    if (this.#branches.forked.has(replicaId)) {
-      const branch = this.#branches.of(batch);
-      if (branch !== undefined) past = union(past, new Set([branch]));
-    }
-    this.#pastOf.set(id, past);
+  #pastAt(place: number | undefined): Past {
+    if (place === undefined) return nothing;
+    return this.#steps.get(this.#branchAt(place))?.findLast(step => step.place <= place)?.past ?? nothing;
+  }
+
+  #note(place: number): void {
+    const { dependencies } = this.#delivered.at(place) as Batch;
+    const branch = this.#branchAt(place);
+    const before = this.#pastAt(place);
+    let past = before;
+    if (branch.parent !== undefined && !past.has(branch))
+      past = new Set([...this.#pastAt(branch.parent.places.at(-1)), branch]);
+    for (const id of dependencies) past = union(past, this.#pastAt(this.#delivered.placeOf(id)));
+    if (past !== before) this.#add({ place, past });
+  }
+
+  #add(step: PastStep): void {
+    const branch = this.#branchAt(step.place);
+    this.#steps.set(branch, [...(this.#steps.get(branch) ?? []), step]);
   }
 }
 

@@ -31,7 +31,7 @@ export function spotOf(
     return 'broken-chain';
   const isLast = before.sequence + 1 - branch.base === branch.places.length;
   const counter = isLast ? endOf(branch) : counterAfter(previous, delivered);
-  // If memory lacks the answer, the whole log is read back before it parts, and this is judged
+  // If memory lacks the answer, it is read back before the log parts, and this is judged
   // again.
   const isKnown = body.type === 'operations' && counter !== undefined;
   if (isKnown && body.firstCounter !== counter) return 'counter-jump';

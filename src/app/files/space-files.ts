@@ -3,15 +3,14 @@
  * docs/protocols/backup.md. A separate chunk, loaded only when somebody asks for it.
  */
 import type { SpaceKeys } from '../../base/space-keys.ts';
-import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import { sealLog } from '../../space/backup/copy-log.ts';
 import { openBackup, sealBackup } from '../../space/backup/sealed-backup.ts';
-import { copyLog } from '../../space/backup/copy-log.ts';
 import { locksIn, takeBackup, type Backup } from '../../space/backup/take-backup.ts';
 import type { Effect } from '../../replica/effects.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import type { SpaceShelf } from '../session/shelf-session.ts';
-import type { SealedCopy, TakenFile } from '../session/storage-session.ts';
+import type { SealedCopy, TakenFile, OnProgress } from '../session/storage-session.ts';
 import type { Locks } from '../../space/locks/locks.ts';
 import { until, type Watched } from '../../space/until.ts';
 import { fromBase64Url, toHex } from '../../base/bytes.ts';
@@ -39,18 +38,15 @@ export interface SpaceFiles {
   readonly shelf: Pick<SpaceShelf, 'spaces'>;
 }
 
-/** What the disk has beyond `since`. */
-async function toFile(files: SpaceFiles, since: ReadonlyVectorClock): Promise<SealedCopy> {
-  const { backup, missing } = await copyLog(files, since);
-  const bytes = await sealBackup(nobleCrypto, files.keys.storage, backup);
-  return { file: new Blob([bytes], { type: 'application/octet-stream' }), missing };
-}
-
 /** What `device` lacks. If that includes the current key, the file also has the locks that lead to it. */
-export async function toFileFor(files: SpaceFiles, device: DeviceId): Promise<SealedCopy> {
+export async function toFileFor(
+  files: SpaceFiles,
+  device: DeviceId,
+  progress?: OnProgress,
+): Promise<SealedCopy> {
   const { replica, keys } = files;
   const { gate } = replica;
-  const { file, missing } = await toFile(files, new Map(replica.ackedBy(device) ?? []));
+  const { file, missing } = await sealLog(files, new Map(replica.ackedBy(device) ?? []), progress);
   const listed =
     gate && (await files.locks()).state.lock?.devices.find(({ deviceId }) => deviceId === device);
   if (gate === undefined || listed?.hasLock !== false) return { file, missing };
@@ -58,12 +54,12 @@ export async function toFileFor(files: SpaceFiles, device: DeviceId): Promise<Se
   const locks: Backup = { spaceId: keys.spaceId, since: new Map(), clock: new Map(), batches };
   const earlier = new Map(gate.olderKeys().map(key => [toHex(key), key])).values();
   const lockFiles = await Promise.all([...earlier].map(key => sealBackup(nobleCrypto, key, locks)));
-  const backup = new Uint8Array(await file.arrayBuffer());
-  return { file: new Blob([encodeBackupWithLocks({ lockFiles, backup })], { type: file.type }), missing };
+  const head = encodeBackupWithLocks({ lockFiles, backup: new Uint8Array() });
+  return { file: new Blob([head, file], { type: file.type }), missing };
 }
 
 /** The whole space, with what a device needs to go on from it. */
-export async function toBackup(files: SpaceFiles): Promise<SealedCopy> {
+export async function toBackup(files: SpaceFiles, progress?: OnProgress): Promise<SealedCopy> {
   const { replica } = files;
   // Under a lock, the link that is saved with the file lets a device write only if the file has its record.
   if (replica.gate !== undefined) (await files.locks()).link('edit');
@@ -75,7 +71,7 @@ export async function toBackup(files: SpaceFiles): Promise<SealedCopy> {
   );
   // A disk that refuses is on the screen already, and what it holds is worth saving all the more.
   if (!isSettled) throw new Error('the latest changes are still being saved, so the backup would lack them');
-  const { file, missing } = await toFile(files, new Map());
+  const { file, missing } = await sealLog(files, new Map(), progress);
   if (pointers.length === 0) return { file, missing };
   return { file: new Blob([encodePointers(pointers), file], { type: file.type }), missing };
 }

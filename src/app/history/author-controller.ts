@@ -61,8 +61,9 @@ export class AuthorController implements ReactiveController {
     // The pointer has moved on meanwhile, or left.
     if (!loaded || timer !== this.#timer) return;
     const index = shown.indexAt(x, y);
-    const moment = index === undefined ? undefined : shown.page?.history.authorAt(index);
-    if (moment === undefined || moment.self) return;
+    const moment =
+      index === undefined ? undefined : await shown.page?.history.authorAt(index).catch(() => undefined);
+    if (moment === undefined || moment.self || timer !== this.#timer) return;
     this.#pointed = { moment, x, y };
     this.#host.requestUpdate();
   }

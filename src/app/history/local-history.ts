@@ -1,84 +1,146 @@
 /** The history of a page for the screens: the replica's timeline, with names. */
-import type { BatchId, ReplicaId } from '../../base/ids.ts';
+import type { ReplicaId, DocumentId } from '../../base/ids.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { Copies } from '../../replica/peers/devices.ts';
 import type { TextTimeline } from '../../replica/documents/text-timeline.ts';
+import type { ReplicaDriver } from '../../replica/replica-driver.ts';
 import type { PageHistory, PageVersion, PastMoment } from '../session/document-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
+import type { LogReader } from '../../space/reading/log-reader.ts';
+import { timelineEngine } from '../session/timeline-engine.ts';
 
 export type AuthorOf = (replicaId: ReplicaId) => { readonly profile: Profile; readonly self: boolean };
 
+/** History opens with this many segments of the log. Each request for more has four times as many. */
+const firstSegments = 8;
+
 export class LocalHistory implements PageHistory {
-  readonly #open: (known: TextTimeline | undefined) => TextTimeline;
+  readonly #driver: ReplicaDriver;
+  readonly #documentId: DocumentId;
   readonly #authorOf: AuthorOf;
   readonly #edit: (changes: readonly TextChange[]) => boolean;
-  readonly #isHere: (from: number) => boolean;
-  readonly #copiesOf: (id: BatchId) => Copies | undefined;
-  #timeline: TextTimeline | undefined;
+  #segments = firstSegments;
+  #read:
+    | { readonly timeline: TextTimeline; readonly segments: number; readonly moments: PastMoment[] }
+    | undefined;
+  /** Reads take turns. */
+  #reading: Promise<unknown> = Promise.resolve();
 
-  /**
-   * `open` gets what it returned last, and returns it again unless the text has changed. `edit`
-   * returns whether it could edit. There is no past until the log `isHere` from the point up to
-   * which it has been read.
-   */
+  /** `edit` returns whether it could edit. */
   constructor(
-    open: (known: TextTimeline | undefined) => TextTimeline,
+    driver: ReplicaDriver,
+    documentId: DocumentId,
     authorOf: AuthorOf,
     edit: (changes: readonly TextChange[]) => boolean,
-    isHere: (from: number) => boolean,
-    copiesOf: (id: BatchId) => Copies | undefined,
   ) {
-    this.#open = open;
+    this.#driver = driver;
+    this.#documentId = documentId;
     this.#authorOf = authorOf;
     this.#edit = edit;
-    this.#isHere = isHere;
-    this.#copiesOf = copiesOf;
   }
 
-  get #read(): TextTimeline {
-    return (this.#timeline = this.#open(this.#timeline));
+  /** After a fork or a new link, the replica has another text. */
+  get #known(): TextTimeline | undefined {
+    const timeline = this.#read?.timeline;
+    return timeline?.text === this.#driver.replica.text(this.#documentId) ? timeline : undefined;
+  }
+  get #timeline(): TextTimeline | undefined {
+    return this.#known?.isCurrent === true ? this.#known : undefined;
+  }
+  #openReader(): Promise<LogReader> {
+    return timelineEngine().LogReader.open(this.#driver, this.#driver.replica);
   }
 
   get isRead(): boolean {
-    return this.#isHere(this.#read.read);
+    return this.#timeline !== undefined;
+  }
+  get start(): number {
+    return this.#read?.timeline.from ?? 0;
+  }
+
+  read(extent?: 'more' | 'all'): Promise<void> {
+    if (extent !== undefined && this.start > 0) this.#segments *= extent === 'more' ? 4 : Infinity;
+    const reading = this.#reading.then(() => this.#readNow());
+    this.#reading = reading.catch(() => (this.#read = undefined));
+    return reading;
+  }
+  async #readNow(): Promise<void> {
+    const { catchUp, readTimeline } = timelineEngine();
+    const reader = await this.#openReader();
+    const segments = this.#segments;
+    if (this.#known !== undefined && this.#read?.segments === segments) return catchUp(reader, this.#known);
+    const from = await reader.startOfLast(segments, this.#documentId);
+    const keysFrom = await reader.startOfLast(firstSegments, this.#documentId);
+    this.#read = {
+      timeline: await readTimeline(reader, this.#documentId, from, keysFrom),
+      segments,
+      moments: [],
+    };
   }
 
   moments(): readonly PastMoment[] {
-    if (!this.isRead) return [];
-    const authors = new Map<ReplicaId, ReturnType<AuthorOf>>();
-    return this.#read.moments().map(({ replicaId, wallMs }) => {
-      const author = authors.get(replicaId) ?? this.#authorOf(replicaId);
-      authors.set(replicaId, author);
-      return { replicaId, wallMs, ...author };
-    });
+    if (!this.isRead || this.#read === undefined) return [];
+    const { timeline, moments } = this.#read;
+    const authorOf = this.#authorOf;
+    for (const { replicaId, wallMs } of timeline.moments().slice(moments.length))
+      moments.push(new NamedMoment(replicaId, wallMs, authorOf));
+    return moments;
   }
   textAt(count: number): string {
-    return this.isRead ? this.#read.textAt(count) : '';
+    return this.#timeline?.textAt(count) ?? '';
   }
   changes(from: number, to: number): readonly TextChange[] {
-    return this.isRead ? this.#read.changes(from, to) : [];
+    return this.#timeline?.changes(from, to) ?? [];
   }
-  authorAt(index: number): PastMoment | undefined {
-    const found = this.isRead ? this.#read.authorAt(index) : undefined;
-    if (found === undefined) return undefined;
-    const { id, replicaId, wallMs } = found;
-    return { replicaId, wallMs, copies: this.#copiesOf(id), ...this.#authorOf(replicaId) };
+  async authorAt(index: number): Promise<PastMoment | undefined> {
+    const reader = await this.#openReader();
+    const batch = await reader.authorAt(reader.replica.text(this.#documentId), index);
+    if (batch === undefined) return undefined;
+    const { id, replicaId, stamp } = batch;
+    return {
+      replicaId,
+      wallMs: stamp.wallMs,
+      copies: reader.replica.copiesOf(id),
+      ...this.#authorOf(replicaId),
+    };
   }
   copiesAt(count: number): Copies | undefined {
-    const moment = this.isRead ? this.#read.moments()[count - 1] : undefined;
-    return moment && this.#copiesOf(moment.id);
+    const moment = this.#timeline?.moments()[count - 1];
+    return moment && this.#driver.replica.copiesOf(moment.id);
   }
-  versionAt(count: number): PageVersion {
-    return this.#read.versionAt(count);
+  async versionAt(count: number): Promise<PageVersion> {
+    const timeline = this.#known;
+    if (timeline === undefined) throw new Error('the history has changed; choose the version again');
+    return timelineEngine().readVersion(await this.#openReader(), timeline, count);
   }
   versionText(version: PageVersion): string | undefined {
-    return this.#read.versionText(version);
+    return this.#timeline?.versionText(version);
   }
   restoreVersion(version: PageVersion): boolean {
-    const changes = this.#read.changesTo(version);
+    const changes = this.#timeline?.changesTo(version);
     return changes !== undefined && this.#edit(changes);
   }
   restore(count: number): boolean {
-    return this.isRead && this.#edit(this.#read.changes(this.#read.moments().length, count));
+    const changes = this.#timeline?.changes(Infinity, count);
+    return changes !== undefined && this.#edit(changes);
+  }
+}
+
+/** It looks its author up when it is shown, since people change their names. */
+class NamedMoment implements PastMoment {
+  readonly replicaId: ReplicaId;
+  readonly wallMs: number;
+  readonly #authorOf: AuthorOf;
+
+  constructor(replicaId: ReplicaId, wallMs: number, authorOf: AuthorOf) {
+    this.replicaId = replicaId;
+    this.wallMs = wallMs;
+    this.#authorOf = authorOf;
+  }
+  get profile(): Profile {
+    return this.#authorOf(this.replicaId).profile;
+  }
+  get self(): boolean {
+    return this.#authorOf(this.replicaId).self;
   }
 }

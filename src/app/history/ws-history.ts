@@ -6,7 +6,8 @@ import { LitElement, html, nothing, type PropertyValues, type TemplateResult } f
 import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
-import { forgetVersion, nameVersion, readVersions, type Past } from './named-versions.ts';
+import { errorMessage } from '../../base/errors.ts';
+import { forgetVersion, nameVersion, readVersions, type Past, type NamedVersion } from './named-versions.ts';
 import { keepFocus } from '../../ui/keep-focus.ts';
 import { ValuesController } from '../documents/values-controller.ts';
 import { icons } from '../../ui/all-icons.ts';
@@ -45,6 +46,10 @@ export class WsHistory extends LitElement {
   @state() private moments: readonly PastMoment[] = [];
   @state() private copies: Copies | undefined;
   @state() private shown = stretchesShown;
+  @state() private isReading = false;
+  @state() private failure = '';
+  /** Of the history, when `moments` were taken. */
+  #start = 0;
   readonly #counts = new Map<string, ReturnType<typeof countsOf>>();
   readonly #controller = new ValuesController(this);
   #timer: number | undefined;
@@ -63,11 +68,40 @@ export class WsHistory extends LitElement {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
+    if (changed.has('history')) this.failure = '';
+    if (changed.has('history')) this.#counts.clear();
     if (changed.has('history') || changed.has('past')) this.#read();
     if (this.values !== undefined) this.#controller.follow(this.values);
   }
+  /** Shows that the disk is being read, and why that has failed. */
+  async #whileReading(reading: Promise<unknown> | undefined): Promise<void> {
+    this.isReading = true;
+    this.failure = (await reading?.then(() => '', errorMessage)) ?? '';
+    this.isReading = false;
+    if (this.history?.isRead === true) this.#read();
+  }
+
+  async #showEarlier(isRead: boolean): Promise<void> {
+    if (this.isReading) return;
+    if (!isRead) await this.#whileReading(this.history?.read('more'));
+    this.shown += stretchesShown;
+  }
+
+  async #showNamed(version: NamedVersion): Promise<void> {
+    if (this.#start > 0) await this.#whileReading(this.history?.read('all'));
+    if (this.history?.isRead === true) this.#ask(version);
+  }
+
   #read(): void {
-    const moments = this.history?.moments() ?? [];
+    const { history } = this;
+    if (history?.isRead === false && !this.isReading && this.failure === '')
+      void this.#whileReading(history.read());
+    const moments = history?.moments() ?? [];
+    if (history !== undefined && history.start !== this.#start) {
+      this.#start = history.start;
+      this.#counts.clear();
+      if (typeof this.past === 'number') this.#ask(undefined);
+    }
     if (moments.length !== this.moments.length) this.moments = [...moments];
     // The other devices store it one after the other.
     const copies = this.history?.copiesAt(this.#count);
@@ -102,14 +136,14 @@ export class WsHistory extends LitElement {
     await this.updateComplete;
     this.renderRoot.querySelector<HTMLElement>('.named .button')?.focus();
   }
-  #name(name: string): void {
-    const { history } = this;
+  async #name(name: string): Promise<void> {
+    const { history, values } = this;
     if (history === undefined) return;
     const id = Array.from(crypto.getRandomValues(new Uint8Array(16)), byte =>
       byte.toString(16).padStart(2, '0'),
     );
-    const version = typeof this.past === 'object' ? this.past.version : history.versionAt(this.#count);
-    this.values?.transact(document => nameVersion(document, id.join(''), name, version, Date.now()));
+    const version = typeof this.past === 'object' ? this.past.version : await history.versionAt(this.#count);
+    values?.transact(document => nameVersion(document, id.join(''), name, version, Date.now()));
   }
 
   #named(nowMs: number): TemplateResult {
@@ -121,8 +155,9 @@ export class WsHistory extends LitElement {
               class="naming"
               @submit=${(event: SubmitEvent) => {
                 event.preventDefault();
-                submitDraft((event.currentTarget as HTMLFormElement).querySelector('textarea'), name =>
-                  this.#name(name),
+                submitDraft(
+                  (event.currentTarget as HTMLFormElement).querySelector('textarea'),
+                  name => void this.#whileReading(this.#name(name)),
                 );
                 void this.#endNaming();
               }}
@@ -157,7 +192,7 @@ export class WsHistory extends LitElement {
                       type="button"
                       class="go"
                       aria-current=${typeof this.past === 'object' && this.past.id === version.id ? 'true' : 'false'}
-                      @click=${() => this.#ask(version)}
+                      @click=${() => void this.#showNamed(version)}
                     >
                       <span class="name">${version.name}</span>
                       <span class="when">${whenOf(version.wallMs, nowMs)}</span>
@@ -214,9 +249,11 @@ export class WsHistory extends LitElement {
   override render(): TemplateResult {
     const { moments } = this;
     if (this.history === undefined) return html`<p class="empty">Only pages show their history so far.</p>`;
+    const note =
+      this.failure === '' ? 'Reading the history…' : `The history cannot be shown: ${this.failure}.`;
     if (moments.length === 0)
       return html`<p class="empty">
-        ${this.history.isRead ? 'Nothing has been written on this page yet.' : 'Reading the history…'}
+        ${this.history.isRead ? 'Nothing has been written on this page yet.' : note}
       </p>`;
     const nowMs = Date.now();
     const past = this.#count;
@@ -248,9 +285,14 @@ export class WsHistory extends LitElement {
           stretch => this.#stretch(stretch, nowMs),
         )}
       </ol>
+      ${this.isReading || this.failure !== '' ? html`<p class="empty" role="status">${note}</p>` : nothing}
       ${
-        stretches.length > newest.length
-          ? html`<button type="button" class="button more" @click=${() => (this.shown += stretchesShown)}>
+        stretches.length > newest.length || this.#start > 0
+          ? html`<button
+              type="button"
+              class="button more"
+              @click=${() => void this.#showEarlier(stretches.length > newest.length)}
+            >
               Show earlier
             </button>`
           : nothing

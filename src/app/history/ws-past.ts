@@ -56,7 +56,7 @@ export class WsPast extends LitElement {
     const { from } = this.#stretch(history) ?? { from: past - 1 };
     // All of the first version is new, which needs no marks.
     this.#pieces =
-      from === 0
+      from === 0 && history.start === 0
         ? [{ type: 'kept', text: history.textAt(past) }]
         : piecesOf(history.textAt(from), history.textAt(past), history.changes(from, past));
   }

@@ -1,7 +1,7 @@
 /** Review's entries for what a removed device wrote after its removal. Loaded only if there is any. */
 import type { DeviceId } from '../../base/ids.ts';
-import { readWholeLog } from '../../space/backup/whole-log.ts';
 import { lateEditsOf, type LateEdit } from '../../space/locks/late-edits.ts';
+import { LogReader } from '../../space/reading/log-reader.ts';
 import { addToReview, closeEntry, readReview, type ReviewEntry } from '../../workspace/model/review.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 
@@ -10,8 +10,12 @@ const shownMax = 600;
 async function read(session: SpaceSession, device: DeviceId): Promise<LateEdit[]> {
   if (session.runtime === undefined) return [];
   const { driver, replica } = session.runtime;
-  await readWholeLog(driver, replica);
-  return lateEditsOf(replica, session.spaceId, session.catalogue.document, device);
+  return lateEditsOf(
+    await LogReader.open(driver, replica),
+    session.spaceId,
+    session.catalogue.document,
+    device,
+  );
 }
 const prefixOf = (device: DeviceId, { documentId }: LateEdit): string => `late/${device}/${documentId}/`;
 

@@ -34,7 +34,7 @@ test('a stretch apart that begins right after a first meeting is noticed', () =>
 
 test('a tab that wrote nothing while it was alone reads no history when it meets somebody', () => {
   const [{ replica }] = new Line(5).ends;
-  const [watch, past] = [new MergeWatch(replica), vi.spyOn(replica, 'past')];
+  const [watch, past] = [new MergeWatch(replica), vi.spyOn(replica, 'readFurther')];
   const pill = { type: 'together', holding: 2, known: 2, keeping: false, signaling: 'connected' } as const;
   watch.note({ pill: { type: 'offline', changes: 0 }, peers: [] }, 0, 0);
   for (const atMs of [10_000, 12_000]) watch.note({ pill, peers: [] }, atMs, atMs);

@@ -25,17 +25,17 @@ export interface WatchedMerge {
 export class MergeWatch {
   /** The last merge in which both sides wrote. */
   merge: WatchedMerge | undefined;
-  readonly #replica: Pick<Replica, 'replicaId' | 'delivered' | 'past'>;
+  readonly #replica: Pick<Replica, 'replicaId' | 'delivered' | 'readFurther'>;
   #parted: { readonly fork: number; readonly wallMs: number } | undefined;
   #back: { readonly sinceMs: number; readonly wallMs: number } | undefined;
   /** Since `#parted`, a peer has had exactly what this tab had. */
   #wasLevel = false;
-  #needsWholePast = false;
+
   /** How much of the log has been looked at, and this tab's last edit in it. */
   #own = { read: 0, place: -1 };
   #grown = { count: 0, atMs: 0 };
 
-  constructor(replica: Pick<Replica, 'replicaId' | 'delivered' | 'past'>) {
+  constructor(replica: Pick<Replica, 'replicaId' | 'delivered' | 'readFurther'>) {
     this.#replica = replica;
   }
 
@@ -71,11 +71,9 @@ export class MergeWatch {
     const joinedMs = this.#back.wallMs;
     // Most meetings merge nothing, and must not read a long history from the disk.
     const mayMerge = joinedMs - partedMs >= apartMinMs && this.#own.place >= fork;
-    if (mayMerge && this.#replica.past(this.#needsWholePast ? 0 : fork) !== 'here') return false;
-    const lanes = mayMerge ? this.#divergence() : undefined;
-    // The screens that hear of a merge compare the whole past.
-    this.#needsWholePast = lanes !== undefined && this.#replica.past() !== 'here';
-    if (this.#needsWholePast) return false;
+    const isHeld = (delivered.heldFrom ?? 0) <= fork;
+    if (mayMerge && !isHeld && this.#replica.readFurther()) return false;
+    const lanes = mayMerge && isHeld ? this.#divergence() : undefined;
     this.#parted = this.#back = undefined;
     this.#wasLevel = false;
     if (lanes === undefined) return false;

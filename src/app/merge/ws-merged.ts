@@ -104,7 +104,7 @@ export class WsMerged extends LitElement {
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('session')) this.#listen();
     this.#entries = this.session === undefined ? [] : entriesFor(this.session);
-    if (changed.has('merge') && this.merge !== undefined) this.#read();
+    if (changed.has('merge') && this.merge !== undefined) this.#read().catch(console.error);
     else if (changed.has('shown')) this.#timer = window.setTimeout(() => this.#mark(false), editorAfterMs);
     this.#readConflicts();
   }
@@ -158,7 +158,7 @@ export class WsMerged extends LitElement {
     return documents.find(({ documentId }) => documentId === id)?.shown ?? '';
   }
 
-  #read(): void {
+  async #read(): Promise<void> {
     const { session } = this;
     if (session === undefined) return;
     const nameOfOthers = (place: MergePlace): string | undefined =>
@@ -166,7 +166,10 @@ export class WsMerged extends LitElement {
         place.writers.map(writer => session.writerOf(writer).profile),
         session.profile(),
       );
-    this.pages = session.mergedPages().map(({ documentId, text }) => ({
+    const merge = session.merge();
+    const pages = await session.mergedPages();
+    if (merge !== session.merge()) return;
+    this.pages = pages.map(({ documentId, text }) => ({
       documentId,
       places: placesOf(text)
         .filter(place => !isStructural(place))

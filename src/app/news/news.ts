@@ -14,7 +14,6 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { Finder, type NewsEntry } from './findings.ts';
 import { openingOf, type Opening } from './opening.ts';
 import { closeEntry } from '../../workspace/model/review.ts';
-import { readFurther } from '../../replica/history/read-further.ts';
 
 type Batch = Parameters<typeof loggedEditsOf>[0][number];
 
@@ -225,7 +224,7 @@ export class News {
     let missing = 0;
     for (const [id, length] of replica.clock) {
       if (length <= (seen.get(id) ?? 0) || finder.isOwn(replica.deviceOf(id))) continue;
-      missing += length - (seen.get(id) ?? 0);
+      missing += length - (seen.get(id) ?? replica.baseOf(id));
       clock.set(id, length);
     }
     for (let place = replica.delivered.length - 1; place >= 0 && batches.length < missing; place--) {
@@ -233,12 +232,12 @@ export class News {
       // A newcomer need not read the whole history to learn that it is old.
       if (batch === undefined && (batches.at(-1)?.stamp.wallMs ?? Infinity) < this.#state.sinceMs) break;
       if (batch === undefined) {
-        readFurther(replica);
+        if (!replica.readFurther()) break;
         this.#scanSoon();
         return undefined;
       }
-      const { replicaId, sequence } = batch;
-      if (sequence >= (seen.get(replicaId) ?? 0) && sequence < (clock.get(replicaId) ?? 0))
+      const name = replica.nameOf(batch);
+      if (batch.sequence >= (seen.get(name) ?? 0) && batch.sequence < (clock.get(name) ?? 0))
         batches.push(batch);
     }
     return { batches: batches.reverse(), clock: [...clock] };

@@ -55,23 +55,13 @@ export class LocalDocuments {
     const isNewcomer = this.#isNewcomer;
     /** Nobody writes on a look: places in its words are not places in the text. */
     const shown = () => (this.#isPreview(documentId) ? this.#documents.preview?.text : undefined);
-    const history = new LocalHistory(
-      known => {
-        const { TextTimeline } = timelineEngine();
-        const now = driver.replica.text(documentId);
-        return known?.text === now ? known : new TextTimeline(now, documentId, driver.replica);
-      },
-      this.#writerOf,
-      changes => {
-        // The text contains words that are in no batch yet, and so in no version. Places in the two
-        // would differ.
-        if (driver.replica.isBatching) return false;
-        text.write(changes);
-        return true;
-      },
-      from => driver.replica.past(from) === 'here',
-      id => driver.replica.copiesOf(id),
-    );
+    const history = new LocalHistory(driver, documentId, this.#writerOf, changes => {
+      // The text contains words that are in no batch yet, and so in no version. Places in the two
+      // would differ.
+      if (driver.replica.isBatching) return false;
+      text.write(changes);
+      return true;
+    });
     let isResumed = false;
     const resume = (): void => {
       if (!isResumed) this.#undo.resume(documentId);
@@ -130,8 +120,8 @@ export class LocalDocuments {
   }
 
   /** What two sides wrote on a page while they were apart. */
-  merged(documentId: DocumentId, lanes: Divergence): readonly ApartStretch[] {
-    const { TextTimeline } = timelineEngine();
-    return new TextTimeline(this.#replica.text(documentId), documentId, this.#replica).merge(lanes);
+  async merged(documentId: DocumentId, lanes: Divergence): Promise<readonly ApartStretch[]> {
+    const { LogReader, readTimeline } = timelineEngine();
+    return (await readTimeline(new LogReader(this.#replica), documentId, lanes.fork)).merge(lanes);
   }
 }

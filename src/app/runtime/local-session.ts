@@ -242,7 +242,7 @@ export class LocalSession implements SpaceSession {
   merge(): Merge | undefined {
     return this.#merge;
   }
-  mergedPages(): readonly MergedPage[] {
+  async mergedPages(): Promise<readonly MergedPage[]> {
     return this.#mergeWatch.merge === undefined
       ? []
       : mergedPages(this.#mergeWatch.merge.lanes, this.#documents);

@@ -15,7 +15,9 @@ export function mergeOf({ lanes, partedMs, joinedMs }: WatchedMerge, writerOf: A
 }
 
 /** The past's chunk must have loaded. */
-export function mergedPages(lanes: Divergence, documents: LocalDocuments): readonly MergedPage[] {
+export function mergedPages(lanes: Divergence, documents: LocalDocuments): Promise<readonly MergedPage[]> {
   const ids = new Set<DocumentId>([...lanes.mine, ...lanes.theirs].flatMap(({ texts }) => texts));
-  return [...ids].map(documentId => ({ documentId, text: documents.merged(documentId, lanes) }));
+  return Promise.all(
+    [...ids].map(async documentId => ({ documentId, text: await documents.merged(documentId, lanes) })),
+  );
 }

@@ -18,7 +18,6 @@ import type { SpaceSession } from '../session/space-session.ts';
 import type { LocalGroup } from './local-group.ts';
 import { cutOf } from '../../space/locks/lock-context.ts';
 import { mergeTexts } from '../merge/text/merge-texts.ts';
-import { readFurther } from '../../replica/history/read-further.ts';
 
 /** The log is searched once it has been quiet for this long, … */
 const quietMs = 500;
@@ -40,8 +39,8 @@ export class Upkeep {
   #length = 0;
   #grownMs = 0;
   #waitingSinceMs: number | undefined;
-  /** The search needs the log in memory from this place on. */
-  #readingFrom: number | undefined;
+  /** Where memory began when the search last needed more of the log. */
+  #lackedBefore: number | undefined;
   #personsInputs = '';
 
   /** `changed`: called when `persons` may answer differently. */
@@ -66,7 +65,7 @@ export class Upkeep {
     if (isReader || length === this.#searchedLength) return;
     if (length !== this.#length) [this.#length, this.#grownMs] = [length, nowMs];
     if (replica.delivered.at(-1)?.pack !== undefined && nowMs - this.#grownMs < packsQuietMs) return;
-    if (this.#readingFrom !== undefined && replica.past(this.#readingFrom) !== 'here') return;
+    if (this.#lackedBefore === replica.delivered.heldFrom && replica.readFurther()) return;
     this.#waitingSinceMs ??= nowMs;
     const isQuiet =
       nowMs - this.#grownMs >= quietMs &&
@@ -74,7 +73,7 @@ export class Upkeep {
     if ((!isQuiet && nowMs - this.#waitingSinceMs < patienceMs) || !this.#search()) return;
     this.#searchedLength = length;
     this.#reviewLateEdits().catch(console.error);
-    this.#waitingSinceMs = this.#readingFrom = undefined;
+    this.#waitingSinceMs = this.#lackedBefore = undefined;
   }
 
   /** False if older batches must be read from the disk first. */
@@ -84,14 +83,13 @@ export class Upkeep {
     const now = { clock: new Map(replica.clock), frontier: [...replica.frontier] };
     const isFirst = this.#searched.clock.size === 0;
     // A newcomer does not read old history from the disk: its authors' devices have searched it.
-    const window = isFirst
-      ? heldBatches(replica.delivered)
-      : windowOf(replica.delivered, now.clock, this.#searched);
-    if (window === undefined) {
-      this.#readingFrom = readFurther(replica);
+    const concurrent = isFirst ? undefined : windowOf(replica.delivered, now.clock, this.#searched, replica);
+    if (!isFirst && concurrent === undefined && replica.readFurther()) {
+      this.#lackedBefore = replica.delivered.heldFrom;
       return false;
     }
-    if (!mergeTexts(session, window, isFirst)) return false;
+    const window = concurrent ?? heldBatches(replica.delivered);
+    if (!mergeTexts(session, window, concurrent === undefined)) return false;
     const found = lossesIn(loggedEditsOf(window), {
       catalogueId: this.#catalogueId,
       document: documentId => replica.document(documentId),

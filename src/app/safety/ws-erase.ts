@@ -16,6 +16,7 @@ export class WsErase extends LitElement {
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   @state() private said = '';
+  @state() private progress = 0;
 
   /** Resolves to the status message. After an erasure the page reloads. */
   async #erase(session: SpaceSession): Promise<string> {
@@ -25,7 +26,11 @@ export class WsErase extends LitElement {
     const facts = words.facts.map(([strong, rest]) => html`<p class="whole"><b>${strong}</b> ${rest}</p>`);
     if ((await askFor(words.question, html`${facts}`)) === undefined) return '';
     this.said = words.busy;
-    const outcome = await locks.eraseHistory(session.profile().name);
+    const { runtime } = session;
+    const unsubscribe = runtime?.driver.subscribe(
+      () => (this.progress = runtime.locks.erasure?.progress ?? 0),
+    );
+    const outcome = await locks.eraseHistory(session.profile().name).finally(unsubscribe);
     return outcome.ok ? words.busy : words.refused[outcome.reason];
   }
 
@@ -41,6 +46,7 @@ export class WsErase extends LitElement {
       <div class="actions">
         <button type="button" class="button" aria-disabled=${isBusy} @click=${erase}>${words.open}</button>
       </div>
+      ${isBusy ? html`<progress aria-label=${words.open} value=${this.progress}></progress>` : ''}
       <p class="said" role="status">${this.said}</p>`;
   }
 }

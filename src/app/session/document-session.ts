@@ -23,10 +23,14 @@ export interface PastMoment {
 /** A version vector: for each log, the first counter that the version does not include. */
 export type PageVersion = ReadonlyMap<ReplicaId, number>;
 
-/** Reads the whole log when it is first asked, so ask it only when somebody looks back. */
+/** The latest moments of a page. Earlier ones are read on request. */
 export interface PageHistory {
-  /** The history has been loaded from disk. Until then it is empty. */
+  /** False until `read` has resolved, and whenever it must be called again. The history is empty then. */
   readonly isRead: boolean;
+  /** Where in the log the moments begin: 0 if there are no earlier ones. When it changes, so do their numbers. */
+  readonly start: number;
+  /** Rejects if the disk does not give the history back. A named version needs `all`. */
+  read(extent?: 'more' | 'all'): Promise<void>;
   /** Oldest first; new moments are added at the end. */
   moments(): readonly PastMoment[];
   /** What the page said after its first `count` moments. */
@@ -40,11 +44,11 @@ export interface PageHistory {
    * Who wrote the character that is now at `index`; undefined for words that are just being
    * written.
    */
-  authorAt(index: number): PastMoment | undefined;
+  authorAt(index: number): Promise<PastMoment | undefined>;
   /** How many devices have the last of the first `count` moments, as far as they have said. */
   copiesAt(count: number): Copies | undefined;
   /** Names that moment on every device, in whatever order its changes arrived there. */
-  versionAt(count: number): PageVersion;
+  versionAt(count: number): Promise<PageVersion>;
   /** What the page said then; undefined while some of its changes have not arrived. */
   versionText(version: PageVersion): string | undefined;
   /** Like `restore`. */

@@ -53,7 +53,7 @@ export interface SpaceSession {
   readonly group: GroupSession;
   readonly hall: HallSession;
   /** The log, for what is new. Absent in a session that has none. */
-  readonly replica?: Pick<Replica, 'clock' | 'delivered' | 'deviceOf' | 'past'>;
+  readonly replica?: Pick<Replica, 'clock' | 'delivered' | 'deviceOf' | 'readFurther' | 'nameOf' | 'baseOf'>;
   readonly spaceId: SpaceId;
   readonly deviceId: DeviceId;
   readonly firstPage: DocumentId;
@@ -81,7 +81,7 @@ export interface SpaceSession {
   /** The last stretch apart in which both sides wrote; the same object until there is another. */
   merge(): Merge | undefined;
   /** The pages that both sides wrote on; none if there was no such stretch. */
-  mergedPages(): readonly MergedPage[];
+  mergedPages(): Promise<readonly MergedPage[]>;
   status(): SyncStatus;
   /** How many changes this tab has shown before a reload and does not have now. */
   missing(): number;

@@ -11,6 +11,7 @@ import type {
   StorageReading,
   StorageSession,
   TakenFile,
+  OnProgress,
 } from '../session/storage-session.ts';
 import { isFileCarried } from '../files/carried-key.ts';
 import type { SpaceFiles } from '../files/space-files.ts';
@@ -66,11 +67,11 @@ export class LocalStorage implements StorageSession {
     this.#changed();
   }
 
-  async wholeSpace(): Promise<SealedCopy> {
-    return (await spaceFiles()).toBackup(this.#files());
+  async wholeSpace(progress?: OnProgress): Promise<SealedCopy> {
+    return (await spaceFiles()).toBackup(this.#files(), progress);
   }
-  async changesFor(device: DeviceId): Promise<SealedCopy> {
-    return (await spaceFiles()).toFileFor(this.#files(), device);
+  async changesFor(device: DeviceId, progress?: OnProgress): Promise<SealedCopy> {
+    return (await spaceFiles()).toFileFor(this.#files(), device, progress);
   }
   async take(file: Blob): Promise<TakenFile> {
     return (await spaceFiles()).takeFile(this.#files, file);

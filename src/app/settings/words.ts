@@ -68,6 +68,7 @@ export const storageWords = {
   compact: 'Compact this space',
   compacted: 'Compacted. The other devices follow when they next sync.',
   backUp: 'Back up this space',
+  writing: 'Writing the file',
   restore: 'Restore from a file',
   savedAs: (name: string, bytes: number): string => `Saved as ${name}, ${bytesOf(bytes)}.`,
   savedIncomplete: (name: string, missing: number): string =>

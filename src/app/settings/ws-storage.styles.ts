@@ -24,6 +24,10 @@ export const styles = css`
     font-size: 14px;
     line-height: 20px;
   }
+  progress {
+    width: 100%;
+    accent-color: currentColor;
+  }
   meter {
     display: block;
     width: 100%;

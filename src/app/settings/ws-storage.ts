@@ -8,7 +8,7 @@ import { fileNameOf } from '../documents/markdown-files.ts';
 import { saveFile } from '../../ui/save-file.ts';
 import { icons } from '../../ui/all-icons.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import type { SealedCopy, StorageReading } from '../session/storage-session.ts';
+import type { SealedCopy, StorageReading, OnProgress } from '../session/storage-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { nameOf } from '../../ui/names.ts';
 import { lostSentences } from '../status/notice-words.ts';
@@ -36,6 +36,8 @@ export class WsStorage extends LitElement {
   @state() private reading: StorageReading | undefined;
   @state() private said = '';
   @state() private busy = false;
+  /** How much of a file is written, from 0 to 1. */
+  @state() private progress: number | undefined;
   /** A backup was saved, and its link can be kept with it. */
   @state() private needsLink = false;
   /** A backup of another space, which opens with that space's link. */
@@ -61,17 +63,18 @@ export class WsStorage extends LitElement {
       this.said = words.failed(errorMessage(error));
     }
     this.busy = false;
+    this.progress = undefined;
     await this.#read();
   }
 
   /** `needsLink`: the person who opens it may not have the space. */
-  #save(make: () => Promise<SealedCopy>, nameOf: NameOf, needsLink = false): void {
+  #save(make: (progress: OnProgress) => Promise<SealedCopy>, nameOf: NameOf, needsLink = false): void {
     const { session } = this;
     if (session === undefined) return;
     this.foreign = undefined;
     this.needsLink = false;
     void this.#do(async () => {
-      const { file, missing } = await make();
+      const { file, missing } = await make(share => (this.progress = share));
       // Under another name, it cannot replace a whole backup of the same day.
       const name = this.#fileName(session, nameOf, missing > 0 ? 'incomplete.peerloom' : 'peerloom');
       saveFile(name, file);
@@ -159,7 +162,7 @@ export class WsStorage extends LitElement {
               class="button"
               ?disabled=${this.busy}
               @click=${() => {
-                this.#save(() => session.storage.changesFor(deviceId), words.changesName);
+                this.#save(progress => session.storage.changesFor(deviceId, progress), words.changesName);
               }}
             >
               ${icons.download}${words.forPerson(name, lacks)}
@@ -198,7 +201,7 @@ export class WsStorage extends LitElement {
           class="button"
           ?disabled=${this.busy}
           @click=${() => {
-            this.#save(() => session.storage.wholeSpace(), words.backupName, true);
+            this.#save(progress => session.storage.wholeSpace(progress), words.backupName, true);
           }}
         >
           ${icons.download}${words.backUp}
@@ -217,6 +220,7 @@ export class WsStorage extends LitElement {
           />
         </label>
       </div>
+      ${this.progress === undefined ? nothing : html`<progress aria-label=${words.writing} value=${this.progress}></progress>`}
       <p class="said" role="status">${this.said}</p>
       ${this.#linkOf(session)}
       <p class="quiet">${words.aboutBackup}</p>

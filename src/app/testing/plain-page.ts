@@ -34,12 +34,16 @@ function checked(text: string, changes: readonly TextChange[]): readonly TextCha
 /** Every edit is a moment of its own. */
 class PlainHistory implements PageHistory {
   readonly isRead = true;
+  readonly start = 0;
   readonly texts: string[] = [];
   readonly past: PastMoment[] = [];
   restored: number | undefined;
   note(text: string, profile: Profile, self: boolean, wallMs = Date.now()): void {
     this.texts.push(text);
     this.past.push({ replicaId: replica(self ? 0 : profile.colour), profile, self, wallMs });
+  }
+  read(): Promise<void> {
+    return Promise.resolve();
   }
   moments(): readonly PastMoment[] {
     return this.past;
@@ -57,16 +61,16 @@ class PlainHistory implements PageHistory {
     while (end < shorter - start && before.at(-1 - end) === after.at(-1 - end)) end++;
     return [{ from: start, to: before.length - end, insert: after.slice(start, after.length - end) }];
   }
-  authorAt(): PastMoment | undefined {
+  authorAt(): Promise<PastMoment | undefined> {
     const last = this.past.at(-1);
-    return last && { ...last, copies: this.copiesAt(this.past.length) };
+    return Promise.resolve(last && { ...last, copies: this.copiesAt(this.past.length) });
   }
   copies: Copies | undefined;
   copiesAt(count: number): Copies | undefined {
     return count > 0 && count <= this.past.length ? this.copies : undefined;
   }
-  versionAt(count: number): PageVersion {
-    return new Map([[replica(0), count]]);
+  versionAt(count: number): Promise<PageVersion> {
+    return Promise.resolve(new Map([[replica(0), count]]));
   }
   versionText(version: PageVersion): string | undefined {
     return this.texts[(version.get(replica(0)) ?? 0) - 1];

@@ -353,8 +353,8 @@ export class PlainSession implements SpaceSession {
   merge(): Merge | undefined {
     return this.merged;
   }
-  mergedPages(): readonly MergedPage[] {
-    return this.mergedOn;
+  mergedPages(): Promise<readonly MergedPage[]> {
+    return Promise.resolve(this.mergedOn);
   }
   readonly carets = new Map<ReplicaId, { documentId: DocumentId; at: number }>();
   caretOf(replicaId: ReplicaId): { documentId: DocumentId; at: number } | undefined {

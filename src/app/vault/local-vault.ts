@@ -9,7 +9,7 @@ import { decodeLinkFragment } from '../../base/space-keys.ts';
 import { countAhead } from '../../clocks/vector-clock.ts';
 import { browserPlatform } from '../../net/webrtc/platform.ts';
 import { serversInQuery } from '../../net/webrtc/server-addresses.ts';
-import { UnreadableLog } from '../../space/backup/whole-log.ts';
+import { UnreadableLog } from '../../space/reading/log-reader.ts';
 import { asVisitor, fetchFiles, type Fetched, type Whereabouts } from '../../space/vault/fetch.ts';
 import {
   bringUpToDate,

@@ -57,7 +57,7 @@ export interface ComparedStretch extends KnownText {
 type Ranges = readonly number[];
 
 /** A version, prepared for one pass over the runs. */
-interface View {
+export interface View {
   readonly version: TextVersion;
   readonly deleted: ReadonlyMap<ReplicaId, Ranges>;
 }
@@ -122,26 +122,7 @@ export class TextVersions {
   ): { readonly ok: true; readonly changes: readonly TextChange[] } | VersionError {
     const compared = this.compare([from, to]);
     if (!compared.ok) return compared;
-    const changes: TextChange[] = [];
-    /**
-     * What differs since the last character that both show. `from` is a position in the resulting
-     * text.
-     */
-    let open = { from: 0, removed: 0, insert: '' };
-    const close = (next: number): void => {
-      if (open.removed > 0 || open.insert !== '')
-        changes.push({ from: open.from, to: open.from + open.removed, insert: open.insert });
-      open = { from: next, removed: 0, insert: '' };
-    };
-    for (const {
-      text,
-      shownIn: [was, is],
-    } of compared.stretches)
-      if (was && is) close(open.from + open.insert.length + text.length);
-      else if (was) open.removed += text.length;
-      else open.insert += text;
-    close(0);
-    return { ok: true, changes };
+    return { ok: true, changes: changesOf(compared.stretches) };
   }
 
   /**
@@ -156,25 +137,9 @@ export class TextVersions {
       if (error !== undefined) return error;
     }
     const views = versions.map(version => this.#view(version));
-    const stretches: ComparedStretch[] = [];
     const { tree } = this.#text;
-    for (const run of tree.blocks.all()) {
-      const { replicaId, start, end } = idsOf(tree, run);
-      const shown = views.map(view => shownIn(view, replicaId, start, end));
-      // Between two neighbouring ends of ranges, each version shows everything or nothing.
-      const cuts = shown.flat().sort((a, b) => a - b);
-      for (let i = 1; i < cuts.length; i++) {
-        const [first, stop] = [cuts[i - 1] as number, cuts[i] as number];
-        if (first === stop) continue;
-        const shownBy = shown.map(ranges => holds(ranges, first));
-        if (shownBy.includes(true))
-          stretches.push({
-            id: opId(replicaId, first),
-            text: this.#textOf(replicaId, first, stop),
-            shownIn: shownBy,
-          });
-      }
-    }
+    const runs = Array.from(tree.blocks.all(), run => idsOf(tree, run));
+    const stretches = compareViews(runs, views, (...ids) => this.#textOf(...ids));
     return { ok: true, stretches };
   }
 
@@ -302,6 +267,56 @@ export class TextVersions {
   }
 }
 
+/** As `TextVersions.compare`, for these characters in text order. */
+export function compareViews(
+  runs: readonly ReturnType<typeof idsOf>[],
+  views: readonly View[],
+  textOf: (replicaId: ReplicaId, start: number, end: number) => string,
+): ComparedStretch[] {
+  const stretches: ComparedStretch[] = [];
+  for (const { replicaId, start, end } of runs) {
+    const shown = views.map(view => shownIn(view, replicaId, start, end));
+    // Between two neighbouring ends of ranges, each version shows everything or nothing.
+    const cuts = shown.flat().sort((a, b) => a - b);
+    for (let i = 1; i < cuts.length; i++) {
+      const [first, stop] = [cuts[i - 1] as number, cuts[i] as number];
+      if (first === stop) continue;
+      const shownBy = shown.map(ranges => holds(ranges, first));
+      if (shownBy.includes(true))
+        stretches.push({
+          id: opId(replicaId, first),
+          text: textOf(replicaId, first, stop),
+          shownIn: shownBy,
+        });
+    }
+  }
+  return stretches;
+}
+
+/** From the first of two compared versions to the second. */
+export function changesOf(stretches: readonly ComparedStretch[]): TextChange[] {
+  const changes: TextChange[] = [];
+  /**
+   * What differs since the last character that both show. `from` is a position in the resulting
+   * text.
+   */
+  let open = { from: 0, removed: 0, insert: '' };
+  const close = (next: number): void => {
+    if (open.removed > 0 || open.insert !== '')
+      changes.push({ from: open.from, to: open.from + open.removed, insert: open.insert });
+    open = { from: next, removed: 0, insert: '' };
+  };
+  for (const {
+    text,
+    shownIn: [was, is],
+  } of stretches)
+    if (was && is) close(open.from + open.insert.length + text.length);
+    else if (was) open.removed += text.length;
+    else open.insert += text;
+  close(0);
+  return changes;
+}
+
 /** How many counters of `entry` are in `version`. */
 export function countIn(version: TextVersion, { log, counter, length }: Entry): number {
   return Math.max(0, Math.min(length, (version.get(log.replicaId) ?? 0) - counter));
@@ -332,7 +347,7 @@ function shownIn(view: View, replicaId: ReplicaId, start: number, end: number): 
 }
 
 /** The index of the first range that ends after `at`. */
-function firstAfter(ranges: Ranges, at: number): number {
+export function firstAfter(ranges: Ranges, at: number): number {
   let low = 0;
   let high = ranges.length >> 1;
   while (low < high) {
@@ -347,7 +362,7 @@ function holds(ranges: Ranges, at: number): boolean {
   return (ranges[firstAfter(ranges, at)] ?? Infinity) <= at;
 }
 
-function joined(ranges: [start: number, end: number][]): Ranges {
+export function joined(ranges: [start: number, end: number][]): Ranges {
   ranges.sort((a, b) => a[0] - b[0]);
   const all: number[] = [];
   for (const [start, end] of ranges) {

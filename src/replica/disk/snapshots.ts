@@ -10,7 +10,7 @@ import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Documents } from '../documents/documents.ts';
 import type { WriteQueue } from './write-queue.ts';
-import { encodeSpaceState, idPrefixBytes, type LogEnd } from './snapshot.ts';
+import { encodeSpaceState, idPrefixBytes, type LogEnd, type SpaceState } from './snapshot.ts';
 
 /** A snapshot needs at least this many new batches; in a long log, one in sixteen, */
 const batchesMin = 32;
@@ -49,7 +49,8 @@ export class Snapshots {
   }
   /** The disk has a snapshot. */
   resumed(clock: ReadonlyVectorClock): void {
-    this.#at = [...clock.values()].reduce((sum, count) => sum + count, 0);
+    const { log } = this.#context;
+    this.#at = [...clock].reduce((sum, [name, count]) => sum + count - (log.branchNamed(name)?.base ?? 0), 0);
   }
   /** The snapshot on the disk must not be opened again. */
   drop(nowMs: number): void {
@@ -62,7 +63,7 @@ export class Snapshots {
   }
 
   /** `documents`: what the log says. `encode`: for a checkpoint. */
-  tick(documents: Documents, nowMs: number, isClosing = false, encode = encodeSpaceState): void {
+  tick(documents: Documents, nowMs: number, isClosing = false, encode?: typeof encodeSpaceState): void {
     const { log, writeQueue } = this.#context;
     if (documents.hasPending) return;
     const count = log.delivered.length;
@@ -73,25 +74,33 @@ export class Snapshots {
       this.#context.coalesces && fresh < batchesMax && nowMs - this.#seen.atMs < quietMs;
     if (!isClosing && (areOthersTyping || nowMs - this.#editedMs < quietMs)) return;
     if (!writeQueue.isAtRest || writeQueue.isDroppingSnapshot) return;
-    // Names in the documents change when a log parts, so such a space opens from its log.
-    const logs = this.#logs();
-    const frontier = [...log.frontier];
-    if (log.forked.size > 0 || logs === undefined || frontier.length > clockEntriesMax) return;
+    // Only a checkpoint can describe branches. A short log with a fork is replayed.
+    if (log.forked.size > 0 && encode === undefined) return;
     // The rest at the next tick.
     if (!isClosing && !documents.saveSome()) return;
-    const { writer, incarnation, keyHash } = this.#context;
-    const state = encode({
+    const state = this.stateOf(documents);
+    if (state === undefined) return;
+    this.#at = count;
+    writeQueue.keepSnapshot({ clock: new Map(log.clock), state: (encode ?? encodeSpaceState)(state) }, nowMs);
+  }
+
+  /** Nothing may be pending. Undefined if the space has more logs than a state can list. */
+  stateOf(documents: Documents): SpaceState | undefined {
+    const { log, writeQueue, stamps, writer, incarnation, keyHash } = this.#context;
+    const logs = this.#logs();
+    const frontier = [...log.frontier];
+    if (logs === undefined || frontier.length > clockEntriesMax) return undefined;
+    const ids = writeQueue.held.beginnings(idPrefixBytes);
+    return {
       keyHash,
       writer,
       incarnation,
       logs,
       frontier,
-      stamp: this.#context.stamps.last,
-      ids: writeQueue.held.beginnings(idPrefixBytes),
+      stamp: stamps.last,
+      ids,
       documents: documents.save(),
-    });
-    this.#at = count;
-    writeQueue.keepSnapshot({ clock: new Map(log.clock), state }, nowMs);
+    };
   }
 
   #logs(): LogEnd[] | undefined {
@@ -99,7 +108,7 @@ export class Snapshots {
     if (log.clock.size > clockEntriesMax) return undefined;
     const logs: LogEnd[] = [];
     for (const [replicaId, count] of log.clock) {
-      const [tail, deviceKey] = [log.tailOf(replicaId), keyOf(replicaId)];
+      const [tail, deviceKey] = [log.tailOf(replicaId), keyOf(log.authorOf(replicaId))];
       if (tail === undefined || deviceKey === undefined) return undefined;
       logs.push({ replicaId, count, ...tail, deviceKey });
     }

@@ -2,25 +2,26 @@
  * A text through time. Each batch that wrote in it is a moment, in our order of delivery. Where
  * people wrote at once, others' order may differ from ours; the text after all moments is the same.
  *
- * Nothing is stored for this. The log has every operation, on the disk. The
- * timeline reads them when somebody looks back, and reads on when more has come.
- * src/crdt/text/versions.ts rebuilds the old texts.
+ * Nothing is stored for this. A timeline covers the log from some place on. It follows what memory
+ * has by itself, and src/space/reading/read-timeline.ts feeds it from the disk.
  */
-import { assert } from '../../base/assert.ts';
 import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';
+import { covers } from '../../clocks/vector-clock.ts';
+import type { OpId } from '../../crdt/context.ts';
 import { decodeTextOps } from '../../crdt/text/codec.ts';
-import { TextHistory, type TextVersion } from '../../crdt/text/history.ts';
+import type { TextVersion } from '../../crdt/text/history.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
-import type { TextChange } from '../../crdt/text/messages.ts';
+import type { TextChange, TextOp } from '../../crdt/text/messages.ts';
+import { RecentHistory } from '../../crdt/text/recent-history.ts';
 import type { Text } from '../../crdt/text/text.ts';
-import { TextVersions, type BlameRun } from '../../crdt/text/versions.ts';
+import { changesOf } from '../../crdt/text/versions.ts';
 import { textSection, type Batch } from '../../sync/batch.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Deliveries } from '../../sync/delivery-order.ts';
 import type { Reading } from '../../sync/pasts.ts';
 import type { DivergedBatch, Divergence } from '../log/divergence.ts';
 import { renamed } from '../log/renaming.ts';
-import { carriedBy, type Carried } from '../../sync/locks/carried.ts';
+import { carriedBy } from '../../sync/locks/carried.ts';
 
 export interface Moment {
   readonly id: BatchId;
@@ -37,12 +38,8 @@ export interface Moment {
   readonly carried?: Map<ReplicaId, number>;
 }
 
-export interface Authorship {
-  /** The batch that it was written in. */
-  readonly id: BatchId;
-  readonly replicaId: ReplicaId;
-  readonly wallMs: number;
-}
+/** Older keys of one author are joined into moments that begin at most this long apart. */
+const joinedMs = 30_000;
 
 /** What the timeline needs of a replica's log. */
 export interface TimelineLog {
@@ -74,30 +71,42 @@ export interface ApartStretch extends KnownText {
  */
 export class TextTimeline {
   readonly text: Text;
-  readonly #documentId: DocumentId;
+  readonly documentId: DocumentId;
+  /** The place in the log at which it begins. */
+  readonly from: number;
+  readonly #keysFrom: number;
   readonly #log: TimelineLog;
-  readonly #history = new TextHistory();
-  readonly #versions: TextVersions;
+  readonly #history: RecentHistory;
   readonly #moments: Moment[] = [];
-  /** By name: the moments of each log, in the order of their counters. */
-  readonly #byName = new Map<ReplicaId, Moment[]>();
-  #read = 0;
-  #blame: readonly BlameRun[] | undefined;
+  #read: number;
 
-  /** `text`: the live text, after all moments. */
-  constructor(text: Text, documentId: DocumentId, log: TimelineLog) {
+  /** `text`: the live text, after all moments. Before the place `keysFrom`, a moment may hold many batches. */
+  constructor(text: Text, documentId: DocumentId, log: TimelineLog, from = 0, keysFrom = from) {
     this.text = text;
-    this.#documentId = documentId;
+    this.documentId = documentId;
+    this.from = from;
+    this.#keysFrom = keysFrom;
+    this.#read = from;
     this.#log = log;
-    this.#versions = new TextVersions(text, this.#history);
+    this.#history = new RecentHistory(text, from === 0);
   }
 
-  /**
-   * How many batches have been read. Everything from there on must be in memory before it reads
-   * more.
-   */
+  /** The place of the next batch that it needs. */
   get read(): number {
     return this.#read;
+  }
+  /** No batch up to this place changes the text, beyond those that were taken. */
+  skipTo(place: number): void {
+    this.#read = Math.max(this.#read, place);
+  }
+  /** It needs nothing from the disk. Only then are its texts right. */
+  get isCurrent(): boolean {
+    this.moments();
+    return this.#read === this.#log.delivered.length && this.missingLetters().length === 0;
+  }
+  /** Characters from before `from` that were deleted since. `takeLetters` needs their batches. */
+  missingLetters(): OpId[] {
+    return this.#history.missingLetters();
   }
 
   /** Oldest first. */
@@ -105,15 +114,13 @@ export class TextTimeline {
     for (;;) {
       const batch = this.#log.delivered.at(this.#read);
       if (batch === undefined) return this.#moments;
-      this.#take(batch, this.#read++);
+      this.take(batch, this.#read);
     }
   }
 
   /** What the text said after the first `count` moments. */
   textAt(count: number): string {
-    const checked = this.#versions.checkout(this.#versionAt(count));
-    assert(checked.ok, 'what was delivered is here');
-    return checked.text;
+    return this.#checkout(this.#versionAt(count));
   }
 
   /**
@@ -125,42 +132,25 @@ export class TextTimeline {
   }
 
   /**
-   * Who wrote the character at `index` of the current text, and when; undefined if no batch has it
-   * yet.
-   */
-  authorAt(index: number): Authorship | undefined {
-    const known = this.#read;
-    if (this.moments().length === 0) return undefined;
-    if (known !== this.#read) this.#blame = undefined;
-    if (this.#blame === undefined) {
-      const blamed = this.#versions.blame();
-      assert(blamed.ok, 'what was delivered is here');
-      this.#blame = blamed.runs;
-    }
-    const run = this.#blame.find(({ from, to }) => from <= index && index < to);
-    if (run === undefined) return undefined;
-    const counter = run.counter + index - run.from;
-    const moment = this.#byName.get(run.replicaId)?.find(({ end }) => counter < end);
-    return moment && { id: moment.id, replicaId: moment.replicaId, wallMs: moment.wallMs };
-  }
-
-  /**
-   * For each log, the first counter that was not written by then. This names the moment for
-   * everyone.
+   * For each log, the first counter that was not written by then. If the timeline begins at 0, this names
+   * the moment for everyone.
    */
   versionAt(count: number): TextVersion {
     return this.#versionAt(count);
   }
-  /** Undefined if the version has something that has not come yet. */
+  /** Undefined if the version has something that has not come yet, or the timeline does not begin at 0. */
   versionText(version: TextVersion): string | undefined {
-    this.moments();
-    const checked = this.#versions.checkout(version);
-    return checked.ok ? checked.text : undefined;
+    return this.#has(version) ? this.#checkout(version) : undefined;
   }
+
   /** The changes from now to that version; undefined as above. */
   changesTo(version: TextVersion): readonly TextChange[] | undefined {
-    const diff = this.#versions.diff(this.#versionAt(this.moments().length), version);
-    return diff.ok ? diff.changes : undefined;
+    return this.#has(version) ? this.#diff(this.#versionAt(Infinity), version) : undefined;
+  }
+
+  #has(version: TextVersion): boolean {
+    this.moments();
+    return this.from === 0 && covers(this.#history.ends, version);
   }
 
   /**
@@ -174,14 +164,14 @@ export class TextTimeline {
     };
     const writers = [...new Set(theirs.map(({ replicaId }) => replicaId))];
     // A writer's own version may lack what it builds on. It still shows what that writer did alone.
-    const compared = this.#versions.compare([
+    const compared = this.#history.compare([
       versionWith([]),
       versionWith(mine),
       versionWith(theirs),
       ...writers.map(writer => versionWith(theirs.filter(({ replicaId }) => replicaId === writer))),
     ]);
-    assert(compared.ok, 'what was delivered is here');
-    return compared.stretches.flatMap(({ id, text, shownIn }): ApartStretch[] => {
+
+    return compared.flatMap(({ id, text, shownIn }): ApartStretch[] => {
       const [before = false, own = false, other = false, ...alone] = shownIn;
       if (!before && !own && !other) return [];
       const changed = writers.filter((_writer, n) => alone[n] !== before);
@@ -190,10 +180,15 @@ export class TextTimeline {
   }
 
   #diff(from: TextVersion, to: TextVersion): readonly TextChange[] {
-    const diff = this.#versions.diff(from, to);
-    assert(diff.ok, 'what was delivered is here');
-    return diff.changes;
+    return changesOf(this.#history.compare([from, to]));
   }
+  #checkout(version: TextVersion): string {
+    return this.#history
+      .compare([version])
+      .map(({ text }) => text)
+      .join('');
+  }
+
   #versionAt(count: number): TextVersion {
     return this.#versionOf((_moment, n) => n < count);
   }
@@ -206,57 +201,66 @@ export class TextTimeline {
     return version;
   }
 
-  #takeCarried(
-    { kind, author, operations, firstCounter, counters }: Carried,
-    { id, replicaId, stamp }: Batch,
-    at: number,
-  ): void {
-    const ops = kind === textSection ? decodeTextOps(operations, author, firstCounter) : undefined;
-    if (ops?.ok !== true) return;
-    this.#history.append(ops.value);
-    const last = this.#moments.at(-1);
-    if (last?.replicaId !== replicaId || last.carried === undefined)
-      this.#moments.push({
-        id,
-        at,
-        replicaId,
-        name: replicaId,
-        wallMs: stamp.wallMs,
-        end: 0,
-        carried: new Map(),
-      });
-    this.#moments.at(-1)?.carried?.set(author, firstCounter + counters);
+  /** The next batch that may change the text, which has the place `at`. */
+  take(batch: Batch, at: number): void {
+    if (at < this.#read) return;
+    this.#read = at + 1;
+    const { id, replicaId } = batch;
+    const { wallMs } = batch.stamp;
+    for (const { name, ops, end, isCarried } of this.#editsIn(batch)) {
+      this.#history.append(ops);
+      const last = this.#moments.at(-1);
+      if (isCarried) {
+        if (last?.replicaId === replicaId && last.carried !== undefined) last.carried.set(name, end);
+        else
+          this.#moments.push({
+            id,
+            at,
+            replicaId,
+            name: replicaId,
+            wallMs,
+            end: 0,
+            carried: new Map([[name, end]]),
+          });
+        continue;
+      }
+      const isSameTime = Math.floor((last?.wallMs ?? 0) / joinedMs) === Math.floor(wallMs / joinedMs);
+      const joins = last?.at === at || (at < this.#keysFrom && isSameTime);
+      if (joins && last?.name === name && last.carried === undefined) this.#moments.pop();
+      this.#moments.push({ id, at, replicaId, name, wallMs, end });
+    }
   }
 
-  #take(batch: Batch, at: number): void {
-    const { id, replicaId, stamp, body } = batch;
-    if (body.type !== 'operations') return;
-    const reading = this.#log.readingOf(batch);
-    const name = reading?.author ?? replicaId;
-    let counter = body.firstCounter;
-    const batchLog = this.#log.inspect?.(({ log }) => log);
-    let wrote = false;
-    let end = counter;
-    for (const section of body.sections) {
-      const from = counter;
-      counter += section.counters;
-      if (section.documentId !== this.#documentId) continue;
-      for (const carried of carriedBy(batch, section, batchLog)) this.#takeCarried(carried, batch, at);
+  takeLetters(batch: Batch): void {
+    for (const { ops } of this.#editsIn(batch)) this.#history.addLetters(ops);
+  }
+
+  *#editsIn(
+    batch: Batch,
+  ): Iterable<{ name: ReplicaId; ops: readonly TextOp[]; end: number; isCarried: boolean }> {
+    if (batch.body.type !== 'operations') return;
+    let end = batch.body.firstCounter;
+    for (const section of batch.body.sections) {
+      end += section.counters;
+      if (section.documentId !== this.documentId) continue;
+      const batchLog = this.#log.inspect?.(({ log }) => log);
+      for (const { kind, author, operations, firstCounter, counters } of carriedBy(
+        batch,
+        section,
+        batchLog,
+      )) {
+        const read = kind === textSection ? decodeTextOps(operations, author, firstCounter) : undefined;
+        if (read?.ok === true)
+          yield { name: author, ops: read.value, end: firstCounter + counters, isCarried: true };
+      }
       if (section.kind !== textSection) continue;
-      const ops = decodeTextOps(section.operations, name, from);
+      const reading = this.#log.readingOf(batch);
+      const name = reading?.author ?? batch.replicaId;
+      const read = decodeTextOps(section.operations, name, end - section.counters);
       // What the document refused is not part of its history either.
-      if (!ops.ok) continue;
-      const meant = reading === undefined ? ops.value : renamed(ops.value, reading);
-      if (meant === undefined) continue;
-      this.#history.append(meant);
-      wrote = true;
-      end = counter;
+      if (!read.ok) continue;
+      const ops = reading === undefined ? read.value : renamed(read.value, reading);
+      if (ops !== undefined) yield { name, ops, end, isCarried: false };
     }
-    if (!wrote) return;
-    const moment = { id, at, replicaId, name, wallMs: stamp.wallMs, end };
-    this.#moments.push(moment);
-    const own = this.#byName.get(name);
-    if (own === undefined) this.#byName.set(name, [moment]);
-    else own.push(moment);
   }
 }

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import { Reader, Writer } from '../../base/codec.ts';
+import { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
 import { BatchIndex, indexKeyBytes } from './batch-index.ts';
 
 test('an index of more logs than fit into 16 bits is written and read back', () => {
-  const newIndex = () => new BatchIndex({ branchNamed: () => undefined }, new Uint8Array(indexKeyBytes));
+  const newIndex = () => new BatchIndex(new BatchLog(nobleCrypto), new Uint8Array(indexKeyBytes));
   const [index, copy, writer] = [newIndex(), newIndex(), new Writer()];
   const names = Array.from({ length: 9000 }, (_, n) => String(n).padStart(32, '0'));
   for (const replicaId of names)

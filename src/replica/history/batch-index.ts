@@ -11,6 +11,7 @@ import type { Reader, Writer } from '../../base/codec.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
+import type { Numbered } from '../../sync/branches.ts';
 import { Numbers } from '../../sync/numbers.ts';
 import type { Delivered, Shelf } from '../../sync/delivery-order.ts';
 
@@ -21,6 +22,7 @@ const sizeUnit = 320;
 const sizeClasses = 16;
 
 type Log = Pick<Batch, 'replicaId' | 'incarnation'>;
+type Branches = Pick<BatchLog, 'branchNamed' | 'branchesOf' | 'forked'>;
 type Column = Uint16Array | Uint32Array;
 
 const bytesOf = ({ buffer, byteOffset, byteLength }: Column): Uint8Array =>
@@ -52,7 +54,7 @@ export class BatchIndex implements Shelf {
   loadedFrom = 0;
   /** The places of the ids that opening looks up: the ends of logs, and what seals name. */
   readonly pinned = new Map<BatchId, number>();
-  readonly #log: Pick<BatchLog, 'branchNamed'>;
+  readonly #log: Branches;
   readonly #key = new Uint32Array(indexKeyBytes / 4);
   #lastSequence = 0;
   readonly #numberOfLog = new Map<ReplicaId, number>();
@@ -62,7 +64,7 @@ export class BatchIndex implements Shelf {
   #entries: Uint16Array | Uint32Array = new Uint16Array();
 
   /** `key`: `indexKeyBytes` random bytes. */
-  constructor(log: Pick<BatchLog, 'branchNamed'>, key: Uint8Array) {
+  constructor(log: Branches, key: Uint8Array) {
     this.#log = log;
     bytesOf(this.#key).set(key);
   }
@@ -76,7 +78,8 @@ export class BatchIndex implements Shelf {
   }
 
   /** `batch`: the one with this id, if it is at hand. Where a fingerprint is unknown, its log and number decide. */
-  placeOf(id: BatchId, batch?: Batch): number | undefined {
+  placeOf(id: BatchId, batch?: Numbered): number | undefined {
+    if (batch !== undefined && this.#isBehindFork(batch)) return this.#placeInBranches(id, batch);
     const expected = batch && (this.#log.branchNamed(batch.replicaId)?.places.at(batch.sequence) ?? Infinity);
     if ((expected ?? 0) >= this.size) return undefined;
     const { high, low } = this.#fingerprint(id);
@@ -89,6 +92,19 @@ export class BatchIndex implements Shelf {
       if (at >= 0 && this.#low[this.loadedFrom + at] === low) return this.loadedFrom + at;
     }
     return undefined;
+  }
+  #isBehindFork({ replicaId, sequence }: Numbered): boolean {
+    return (
+      this.#log.forked.has(replicaId) && sequence >= (this.#log.branchNamed(replicaId)?.places.length ?? 0)
+    );
+  }
+  /** Branches share their numbers, so only a fingerprint decides. A forked log is opened with all of them. */
+  #placeInBranches(id: BatchId, { replicaId, sequence }: Numbered): number | undefined {
+    const { high, low } = this.#fingerprint(id);
+    return this.#log
+      .branchesOf(replicaId)
+      .map(({ base, places }) => (sequence < base ? undefined : places.at(sequence - base)))
+      .find(place => place !== undefined && place < this.size && this.#holds(place, high, low));
   }
   #holds(place: number, high: number, low: number): boolean {
     return this.#high[place] === high && this.#low[place] === low;
@@ -108,11 +124,14 @@ export class BatchIndex implements Shelf {
   at(place: number): Delivered {
     const entry = this.#entries[place] as number;
     const { replicaId, incarnation } = this.logs[Math.floor(entry / sizeClasses)] as Log;
-    const places = this.#log.branchNamed(replicaId)?.places;
+    const branch = this.#log.forked.has(replicaId)
+      ? this.#log.branchesOf(replicaId).find(({ places }) => places.at(places.countBelow(place)) === place)
+      : this.#log.branchNamed(replicaId);
+    const places = branch?.places;
     // Answers ask for one place after another, each several times.
     if (places?.at(this.#lastSequence) !== place && places?.at(++this.#lastSequence) !== place)
       this.#lastSequence = places?.countBelow(place) ?? 0;
-    const sequence = this.#lastSequence;
+    const sequence = (branch?.base ?? 0) + this.#lastSequence;
     return { replicaId, incarnation, sequence, length: sizeUnit << (entry % sizeClasses) };
   }
 

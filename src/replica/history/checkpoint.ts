@@ -6,17 +6,21 @@
 import { decode, readSome, Writer, type Reader } from '../../base/codec.ts';
 import { batchIdBytes, idBytes, type BatchId, type DocumentId, type ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';
+import type { BatchLog } from '../../sync/batch-log.ts';
 import { decodeBatch, type Batch } from '../../sync/batch.ts';
-import type { Numbers } from '../../sync/numbers.ts';
+import type { Branch } from '../../sync/branches.ts';
 import { decodeSpaceState } from '../disk/decode-snapshot.ts';
-import { encodeSpaceState, type LogEnd, type SpaceState } from '../disk/snapshot.ts';
+import { encodeSpaceState, type SpaceState } from '../disk/snapshot.ts';
 import type { Parts } from '../parts.ts';
 import { blockKeyBytes, type BatchIndex } from './batch-index.ts';
+import { noForks, readForks, writeForks } from './checkpoint-forks.ts';
 import { checkpointVersion } from './history.ts';
+import { type Segments, segmentsCacheId } from './segments.ts';
 
 /** What a checkpoint has beyond a snapshot. */
 export interface CheckpointExtras {
   readonly index: BatchIndex;
+  readonly segments: Segments;
   /** The batches that are read at every opening, in the order of delivery. */
   readonly records: Batch[];
   /** What a user of a document has derived from it, such as the merged state of a `Y.Doc`. */
@@ -28,10 +32,11 @@ export const isRecord = ({ body }: Batch): boolean =>
   body.type === 'certificate' ? body.seals !== undefined : body.type !== 'operations';
 
 const versionWithBlocks = 4;
+const versionWithForks = 5;
 const blockBatchesMax = 2 ** 16;
 
 export const isCheckpoint = ([version]: Uint8Array): boolean =>
-  version === checkpointVersion || version === versionWithBlocks;
+  version === checkpointVersion || version === versionWithBlocks || version === versionWithForks;
 
 function writeBlocks(writer: Writer, index: BatchIndex, records: readonly Batch[]): void {
   writer.varUint(index.blocks.length);
@@ -55,46 +60,67 @@ function readBlocks(reader: Reader, index: BatchIndex): void {
 
 export function encodeCheckpoint(
   state: Omit<SpaceState, 'ids'>,
-  { index, records, caches }: CheckpointExtras,
+  { index, segments, records, caches }: CheckpointExtras,
+  log: BatchLog,
 ): Uint8Array {
-  const writer = new Writer().byte(index.blocks.length > 0 ? versionWithBlocks : checkpointVersion);
-  if (index.blocks.length > 0) writeBlocks(writer, index, records);
+  // The oldest version that will do, since an older tab may share the disk.
+  const plainVersion = index.blocks.length > 0 ? versionWithBlocks : checkpointVersion;
+  const version = log.forked.size > 0 ? versionWithForks : plainVersion;
+  const writer = new Writer().byte(version);
+  if (version >= versionWithBlocks) writeBlocks(writer, index, records);
+  if (version >= versionWithForks) writeForks(writer, log);
   writer.varBytes(encodeSpaceState({ ...state, ids: new Uint8Array() })).varUint(index.logs.length);
   for (const { replicaId, incarnation } of index.logs) writer.id(replicaId).varUint(incarnation);
   index.write(writer);
   writer.varUint(records.length);
   for (const { bytes } of records) writer.varBytes(bytes);
-  writer.varUint(caches.size);
+  writer
+    .varUint(caches.size + 1)
+    .id(segmentsCacheId)
+    .varBytes(segments.encode());
   for (const [documentId, bytes] of caches) writer.id(documentId).varBytes(bytes);
   return writer.finish();
 }
 
 /**
- * Fills an empty replica and empty `extras`, and returns the logs. Undefined if the checkpoint is
- * malformed, from another key, or of erased logs: both must then be thrown away.
+ * Fills an empty replica and empty `extras`. Undefined if the checkpoint is malformed: both must then be thrown
+ * away. The caller must check that its batches count under the replica's key. `blocks`: by key, if they were read.
  */
 export function restoreCheckpoint(
   parts: Parts,
   bytes: Uint8Array,
   extras: CheckpointExtras,
-): readonly LogEnd[] | undefined {
+  blocks?: ReadonlyMap<string, Uint8Array | undefined>,
+): SpaceState | undefined {
   const { config, log, delivery, devices, writeQueue } = parts;
+  const { index } = extras;
   const read = decode(bytes, reader => readCheckpoint(parts, reader, extras));
   if (!read.ok) return undefined;
-  const { state, places, counts } = read.value;
-  if (String(state.keyHash) !== String(config.gate?.keyHash)) return undefined;
-  if (config.gate?.hasErased(extras.index.logs, counts) === true) return undefined;
+  const { state, stems, forks } = read.value;
+  if (blocks && index.blocks.every(block => index.fill(block, blocks.get(block.key)))) index.loadedFrom = 0;
+  if (forks.branches.length > 0 && index.loadedFrom > 0) return undefined;
   if (delivery.documents.restore(state.documents) !== undefined) return undefined;
 
   for (const record of extras.records) config.gate?.note(record);
-  for (const { replicaId, id, nextCounter, deviceKey } of state.logs) {
-    log.resume(replicaId, places.get(replicaId) as Numbers, { id, nextCounter });
-    extras.index.pinned.set(id, places.get(replicaId)?.at(-1) as number);
-    devices.certify(replicaId, deviceKey);
+  const tails = new Map(state.logs.map(({ replicaId, id, nextCounter }) => [replicaId, { id, nextCounter }]));
+  for (const { name, places } of stems) log.resume(name, places, tails.get(name));
+  for (const { name, places, parent } of forks.branches) log.resume(name, places, tails.get(name), parent);
+  for (const { replicaId: name, id, deviceKey } of state.logs) {
+    const { author, base, places } = log.branchNamed(name) as Branch;
+    index.pinned.set(id, places.at(-1) as number);
+    devices.certify(author, deviceKey);
+    devices.branched(author, name, base);
   }
   for (const id of state.frontier) for (const heads of [log.frontier, writeQueue.heads]) heads.add(id);
   log.delivered.useShelf(extras.index);
   log.delivered.putBack(extras.records);
+  if (forks.branches.length > 0)
+    log.pasts.restore(
+      forks.steps.map(({ place, past }) => ({
+        place,
+        past: new Set(past.flatMap(name => log.branchNamed(name) ?? [])),
+      })),
+    );
   for (const record of extras.records) {
     log.seals.note(record);
     parts.admission.found(record);
@@ -103,28 +129,61 @@ export function restoreCheckpoint(
   parts.stamps.observe(state.stamp, config.clock.wallMs());
   parts.commits.snapshots.resumed(log.clock);
   delivery.documents.goOnAt(log.tailOf(config.replicaId)?.nextCounter ?? 0);
-  return state.logs;
+  return state;
 }
 
-function readCheckpoint({ config }: Parts, reader: Reader, { index, records, caches }: CheckpointExtras) {
+/** The keys of the blocks that a checkpoint names. `areNeeded`: it cannot be opened without them. */
+export function blocksOf(checkpoint: Uint8Array): { readonly keys: string[]; readonly areNeeded: boolean } {
+  const keys: string[] = [];
+  decode(checkpoint, reader => {
+    if (reader.byte() < versionWithBlocks) return;
+    readSome(reader, reader.left, () => {
+      keys.push(reader.id(blockKeyBytes));
+      reader.varUint();
+    });
+  });
+  return { keys, areNeeded: checkpoint[0] === versionWithForks };
+}
+
+function readCheckpoint(
+  { config }: Parts,
+  reader: Reader,
+  { index, segments, records, caches }: CheckpointExtras,
+) {
   // Copies, since a view would keep the whole record in memory.
   const part = (): Uint8Array => reader.varBytes(reader.left).slice();
-  if (reader.byte() === versionWithBlocks) readBlocks(reader, index);
+  const version = reader.byte();
+  if (version >= versionWithBlocks) readBlocks(reader, index);
+  const forks = version >= versionWithForks ? readForks(reader) : noForks;
   const state = decodeSpaceState(part());
   if (!state.ok) reader.fail(state.reason);
   const ends = state.value.logs;
   const counts = new Map(ends.map(({ replicaId, count }) => [replicaId, count]));
   const logs = readSome(reader, reader.left, () => {
     const replicaId = reader.id(idBytes) as ReplicaId;
-    return { replicaId, incarnation: reader.varUint(counterMax), count: counts.get(replicaId) ?? 0 };
+    const count = forks.branches
+      .filter(({ author }) => author === replicaId)
+      .reduce((sum, { places }) => sum + places.length, counts.get(replicaId) ?? 0);
+    return { replicaId, incarnation: reader.varUint(counterMax), count };
   });
-  const places = new Map(index.read(reader, logs).map((numbers, at) => [logs[at]?.replicaId, numbers]));
-  if (ends.length !== logs.length || ends.some(end => places.get(end.replicaId)?.length !== end.count))
+  const stems = index.read(reader, logs).map((places, at) => {
+    const { replicaId: name, count } = logs[at] as (typeof logs)[number];
+    if (places.length !== count) reader.fail('the index does not match the logs');
+    // A stem is delivered before any of its branches.
+    if (count !== counts.get(name)) places.cut(counts.get(name) ?? 0);
+    return { name, places };
+  });
+  const names = new Set(
+    [...stems, ...forks.branches].flatMap(({ name, places }) => (places.length > 0 ? name : [])),
+  );
+  if (ends.length !== names.size || !ends.every(({ replicaId }) => names.delete(replicaId)))
     reader.fail('the index does not match the logs');
   for (const bytes of readSome(reader, reader.left, part)) {
     const record = decodeBatch(config.crypto, bytes);
     records.push(record.ok ? record.value : reader.fail(record.reason));
   }
   readSome(reader, reader.left, () => caches.set(reader.id(idBytes) as DocumentId, part()));
-  return { state: state.value, places, counts };
+  segments.restore(caches.get(segmentsCacheId));
+  caches.delete(segmentsCacheId);
+  return { state: state.value, stems, forks };
 }

@@ -3,15 +3,17 @@
  * between the replica's steps, so effects wait for the next input: a job ends with `history-progressed`.
  */
 import { assert } from '../../base/assert.ts';
-import type { ReplicaId } from '../../base/ids.ts';
+import type { ReplicaId, BatchId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { DamagedRecord, StoredSpace } from '../../storage/store.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
-import type { DeliveryOrder, Shelf } from '../../sync/delivery-order.ts';
+import type { DeliveryOrder, Shelf, Known } from '../../sync/delivery-order.ts';
+import { namedBy } from '../../sync/locks/aside.ts';
 import type { ReplicaConfig } from '../config.ts';
-import type { LogEnd } from '../disk/snapshot.ts';
+import type { SpaceState } from '../disk/snapshot.ts';
 import type { WriteQueue } from '../disk/write-queue.ts';
+import type { Documents } from '../documents/documents.ts';
 import type { Inbox } from '../log/inbox.ts';
 import type { Parts } from '../parts.ts';
 import type { Devices } from '../peers/devices.ts';
@@ -63,25 +65,53 @@ export class HistoryPort {
   }
 
   /** Fills an empty replica and empty `extras`. If it returns undefined, both must be thrown away. */
-  restoreCheckpoint(bytes: Uint8Array, extras: CheckpointExtras): readonly LogEnd[] | undefined {
-    return restoreCheckpoint(this.#parts, bytes, extras);
+  restoreCheckpoint(
+    bytes: Uint8Array,
+    extras: CheckpointExtras,
+    blocks?: ReadonlyMap<string, Uint8Array | undefined>,
+  ): SpaceState | undefined {
+    return restoreCheckpoint(this.#parts, bytes, extras, blocks);
   }
 
-  /** Applies what the disk has beyond the checkpoint, whose logs are `restored`. */
-  replay(stored: StoredSpace, packed: readonly Batch[], restored?: readonly LogEnd[]): void {
+  /**
+   * Applies what the disk has beyond the checkpoint, whose state is `restored`. False if a lock has cut some of
+   * that state off: the replica must then be thrown away.
+   */
+  replay(stored: StoredSpace, packed: readonly Batch[], restored?: SpaceState): boolean {
     const { admission, config, loader, log } = this.#parts;
-    const fresh = packed.filter(batch => !log.has(batch.id, batch));
+    const isFresh = (batch: Batch): boolean => !log.has(batch.id, batch);
+    const fresh = packed.filter(isFresh);
     for (const batch of fresh) admission.found(batch);
-    const batches = fresh.concat(loader.decode(stored.batches));
-    loader.replay(stored, config.gate?.open(batches, id => log.has(id), restored) ?? batches);
+    const batches = fresh.concat(loader.decode(stored.batches).filter(isFresh));
+    const authors = restored?.logs.map(end => ({ ...end, replicaId: log.authorOf(end.replicaId) }));
+    const counting = config.gate?.open(batches, id => log.has(id), authors) ?? batches;
+    if (restored !== undefined && !this.isOfThisKey(restored)) {
+      // Every batch lies below a head, and what a counting batch names counts too (LOCK2).
+      const named = new Set(counting.flatMap(namedBy));
+      const counts = (id: BatchId): boolean =>
+        named.has(id) || config.gate?.counts(log.find(id) as Known) === true;
+      if (config.gate === undefined || !restored.frontier.every(counts)) return false;
+      this.renewCheckpoint();
+    }
+    loader.replay(stored, counting);
+    return true;
+  }
+
+  isOfThisKey({ keyHash }: Pick<SpaceState, 'keyHash'>): boolean {
+    return String(keyHash) === String(this.config.gate?.keyHash);
+  }
+
+  /** Empty, to replay the log into. */
+  newDocuments(): Documents {
+    return this.#parts.delivery.newDocuments();
   }
 
   // ── The log ───────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Whether a log and a number may name two batches on this disk. */
-  get hasForks(): boolean {
+  /** Whether the disk has a branch that does not count. A checkpoint would hide it if it came to count. */
+  get hasForkAside(): boolean {
     const { log, config } = this;
-    return log.forked.size > 0 || config.gate?.hasForkAside(name => log.clock.get(name) ?? 0) === true;
+    return config.gate?.hasForkAside(name => log.clock.get(name) ?? 0) === true;
   }
   /** False while the replica shows a snapshot that its log has not confirmed. */
   get isVerified(): boolean {
@@ -115,9 +145,9 @@ export class HistoryPort {
   /** Queues a checkpoint, if one is due. */
   checkpoint(extras: CheckpointExtras, isClosing: boolean): void {
     const { commits, delivery, config } = this.#parts;
-    if (config.gate?.hasErased(extras.index.logs, this.log.clock) === true) return;
+    if (config.gate?.hasErased(extras.index.logs, this.log) === true) return;
     commits.snapshots.tick(delivery.documents, config.clock.monotonicMs(), isClosing, state =>
-      encodeCheckpoint(state, extras),
+      encodeCheckpoint(state, extras, this.#parts.log),
     );
   }
   /** Makes the next checkpoint due, although the log may not have grown. */

@@ -5,9 +5,11 @@
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { MerkleTree } from '../../sync/merkle-tree.ts';
+import type { SavedDocuments } from '../documents/documents.ts';
 import type { Link } from '../peers/peers.ts';
 import type { Item } from '../../sync/packs/items.ts';
 import type { DocumentId } from '../../base/ids.ts';
+import type { Segments } from './segments.ts';
 
 /** From this many batches on, a log is long. The sizes of packs are multiples of it. */
 export const longLogBatches = 1024;
@@ -16,11 +18,11 @@ export const checkpointVersion = 3;
 /** The first byte of a message about inner signatures. */
 export const signaturesMessage = 21;
 
-/**
- * The log from some place on. `damaged`: in memory, except what is lost. `failed`: the disk does
- * not give it back, and is asked again.
- */
-export type Past = 'here' | 'reading' | 'damaged' | 'failed';
+/** The documents after the first `count` batches in the order of delivery. */
+export interface Prefix {
+  readonly count: number;
+  readonly documents: SavedDocuments;
+}
 
 /** What peers are told about our disk. */
 export interface DiskSummary {
@@ -52,15 +54,25 @@ export interface History {
   loadIndex(): Promise<void> | undefined;
   readonly lostCount: number;
   isLost(batch: Batch): boolean;
+  /** Whether a read has found a batch with `from <= place < to` to be lost. */
+  hasLost(from: number, to: number): boolean;
   /** The disk has it: as the next in the order of delivery, or again after a loss. */
   stored(batch: Batch, isRepair?: boolean): void;
-  past(from: number): Past;
+  /** As `Replica.readFurther`. */
+  readFurther(): boolean;
+  /** Reads the first of these places, at least one and a few megabytes at most. A lost batch is undefined. */
+  readSome(places: readonly number[]): Promise<(Batch | undefined)[]>;
+  readonly segments: Segments;
+  /** Whether a log can fork at this place now. If not, that is prepared, and waiting batches are released then. */
+  prepareFork(place: number): boolean;
+  /** `prepareFork` is at work, and the disk has not failed it. */
+  readonly isPreparingFork: boolean;
+  /** What `prepareFork` has replayed. Memory has all later batches. */
+  readonly forkPrefix: Prefix | undefined;
   tick(isClosing?: boolean): void;
   /** Sends the stored batches at these ascending places, and calls `given` if all of them have left. */
   give(link: Link, places: readonly number[], given: () => void): void;
   message(link: Link, bytes: Uint8Array): void;
-  /** Signed batches and packs that hold `batches`. */
-  itemsOf(batches: readonly Batch[]): Item[];
-  /** The same for a file. */
-  export(batches: readonly Batch[]): Uint8Array[];
+  /** Signed batches and packs that hold `batches`. By default it packs only in a compacted space. */
+  itemsOf(batches: readonly Batch[], packs?: boolean): Item[];
 }

@@ -40,7 +40,7 @@ function after(author: number, previous: Batch | undefined, firstCounter: number
  */
 function written(count: number) {
   const log: BatchLog = new BatchLog(nobleCrypto, {
-    holdsBack: (_, splits) => splits && !log.delivered.isWhole,
+    holdsBack: (_, forkPlace) => forkPlace !== undefined && !log.delivered.isWhole,
   });
   const index = new BatchIndex(
     log,
@@ -112,8 +112,9 @@ test('[SYNC122] a fork where memory lacks the log waits, and is refused then if 
   );
   expect(delivered).toEqual([good]);
   expect(refused).toEqual([[bad, 'counter-jump']]);
-  // From now on all of it stays.
+  const before = saidBy(log, batches);
+  log.pasts.update();
   log.delivered.letGo(90);
-  expect(log.delivered.isWhole).toBe(true);
+  expect(saidBy(log, batches)).toEqual(before);
   expect(log.tailOf(batches[0]!.replicaId)).toEqual({ id: batches[40]?.id, nextCounter });
 });

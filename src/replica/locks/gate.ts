@@ -11,7 +11,6 @@ import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import type { Key, Keyring } from '../../base/keyring.ts';
 import { asideBatchesMax, lockRecordsMax } from '../../base/limits.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
-import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import {
   decodeBatch,
   recordKinds,
@@ -184,9 +183,15 @@ export class Gate {
     return batch.sequence > 0 && generationOf(batch) < this.#generation;
   }
   /** Whether a checkpoint of these logs would cover a batch that the move deletes (ERASE12). */
-  hasErased(logs: readonly Pick<Batch, 'replicaId' | 'incarnation'>[], clock: ReadonlyVectorClock): boolean {
+  hasErased(
+    logs: readonly Pick<Batch, 'replicaId' | 'incarnation'>[],
+    log: Pick<BatchLog, 'branchesOf'>,
+  ): boolean {
     return logs.some(({ replicaId, incarnation }) =>
-      this.isErased({ incarnation, sequence: (clock.get(replicaId) ?? 0) - 1 }),
+      this.isErased({
+        incarnation,
+        sequence: Math.max(...log.branchesOf(replicaId).map(({ base, places }) => base + places.length)) - 1,
+      }),
     );
   }
   /** A certificate outlives its generation: it names the author of old operations, and has a member's keys. */
@@ -282,7 +287,7 @@ export class Gate {
     const { writers } = this.#access;
     this.note(batch);
     const taken: Arrival[] = [];
-    if (this.#counts(batch)) this.#aside.take(arrival, has, taken);
+    if (this.counts(batch)) this.#aside.take(arrival, has, taken);
     else this.#aside.add(arrival);
     // If a certificate has rotted on the disk, the rest of its log has waited here for its author.
     const isCertified = batch.body.type === 'certificate' && taken.length > 0;
@@ -301,11 +306,11 @@ export class Gate {
   }
   #takeAll(has: Has, taken: Arrival[]): void {
     for (const arrival of this.#aside.items())
-      if (this.#counts(arrival.batch)) this.#aside.take(arrival, has, taken);
+      if (this.counts(arrival.batch)) this.#aside.take(arrival, has, taken);
   }
 
   /** What a device has written itself counts for it, also before its link is known. */
-  #counts({ id, replicaId }: Batch): boolean {
+  counts({ id, replicaId }: Pick<Batch, 'id' | 'replicaId'>): boolean {
     const device = this.#authors.get(replicaId)?.device ?? '';
     const isOwn = device === this.#device && !this.isReader;
     return isOwn || this.#access.writers.has(device) || this.#aside.isNamed(id);

@@ -1,8 +1,8 @@
-/** A new lock, from what a replica's log says of its devices. The whole log must be in memory. */
+/** A new lock, from what a replica's log says of its devices. */
 import { textUpTo, toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { lockNameBytesMax, olderKeysMax } from '../../base/limits.ts';
-import type { RecordBody } from '../../sync/batch.ts';
+import type { RecordBody, Batch } from '../../sync/batch.ts';
 import { idsOf, inForce, type LockChain } from '../../sync/locks/access.ts';
 import { makeLock, type Ciphers } from '../../sync/locks/lock-keys.ts';
 import { encodeRecord, type Grant, type PublicKey } from '../../sync/locks/records.ts';
@@ -17,8 +17,11 @@ export interface Writer {
   readonly lastMs: number;
 }
 
-/** The devices that have a log and may write. */
-export function writersIn({ delivered, gate }: Pick<Replica, 'delivered' | 'gate'>): Writer[] {
+/** The devices that have a log and may write. `delivered` needs only the first and the last batch of each log. */
+export function writersIn({
+  delivered,
+  gate,
+}: Pick<Replica, 'gate'> & { readonly delivered: Iterable<Batch | undefined> }): Writer[] {
   const authors = new Map<ReplicaId, PublicKey>();
   const writers = new Map<PublicKey, Writer>();
   for (const batch of delivered) {

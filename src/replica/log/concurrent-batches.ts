@@ -11,6 +11,13 @@ import type { Deliveries } from '../../sync/delivery-order.ts';
 const parentsOf = ({ previous, dependencies }: Batch): readonly BatchId[] =>
   previous === undefined ? dependencies : [previous, ...dependencies];
 
+/** As in `Replica`. */
+interface LogNames {
+  nameOf(batch: Batch): ReplicaId;
+  baseOf(name: ReplicaId): number;
+}
+const unforked: LogNames = { nameOf: ({ replicaId }) => replicaId, baseOf: () => 0 };
+
 /** A state of the log. */
 export interface Checkpoint {
   readonly clock: ReadonlyMap<ReplicaId, number>;
@@ -25,8 +32,9 @@ export function windowOf(
   delivered: Deliveries,
   clock: Checkpoint['clock'],
   since: Checkpoint,
+  names = unforked,
 ): readonly Batch[] | undefined {
-  const fresh = newBatches(delivered, clock, since.clock);
+  const fresh = newBatches(delivered, clock, since.clock, names);
   if (fresh === undefined) return undefined;
   // Every new edit knows all that one of these knows. Each gets a bit.
   const bits = new Map(firstEdits(fresh).map((id, at) => [id, 1n << BigInt(at)]));
@@ -66,16 +74,17 @@ function newBatches(
   delivered: Deliveries,
   clock: Checkpoint['clock'],
   before: Checkpoint['clock'],
+  names: LogNames,
 ): Batch[] | undefined {
   const count = [...clock].reduce(
-    (sum, [id, length]) => sum + Math.max(0, length - (before.get(id) ?? 0)),
+    (sum, [id, length]) => sum + Math.max(0, length - (before.get(id) ?? names.baseOf(id))),
     0,
   );
   const fresh: Batch[] = [];
   for (let place = delivered.length - 1; place >= 0 && fresh.length < count; place--) {
     const batch = delivered.at(place);
     if (batch === undefined) return undefined;
-    if (batch.sequence >= (before.get(batch.replicaId) ?? 0)) fresh.push(batch);
+    if (batch.sequence >= (before.get(names.nameOf(batch)) ?? 0)) fresh.push(batch);
   }
   return fresh.reverse();
 }

@@ -6,11 +6,13 @@
  * When a log parts, its contents get other names. Then the documents are rebuilt from the log
  * before anybody looks at them.
  */
+import { assert } from '../../base/assert.ts';
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
 import type { BatchLog, Split } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
+import type { Prefix } from '../history/history.ts';
 import type { Carets } from '../peers/carets.ts';
 import { changesBetween } from '../documents/changes-between.ts';
 import type { PeerNetwork } from '../peers/peer-network.ts';
@@ -38,6 +40,8 @@ export interface DeliveryContext {
   peerNetwork(): PeerNetwork | undefined;
   /** The log behind a snapshot is still being read. */
   isReading(): boolean;
+  /** As `History.forkPrefix`. Undefined if memory has the whole log. */
+  forkPrefix(): Prefix | undefined;
   /** This log's certificate is here. */
   certified(author: ReplicaId): void;
   /** A log has parted: a snapshot's names no longer match. */
@@ -220,7 +224,11 @@ export class Delivery {
     const values = [...this.#documents.documentIds()];
     for (const id of this.#documents.textIds()) before.set(id, this.#documents.text(id).toString());
     const documents = this.newDocuments();
-    for (const batch of log.delivered) if (batch !== undefined) this.#replay(documents, batch);
+    const prefix = this.#context.forkPrefix();
+    const refusal = prefix && documents.restore(prefix.documents);
+    assert(refusal === undefined, 'saved documents can be restored');
+    for (let place = prefix?.count ?? 0; place < log.delivered.length; place++)
+      this.#replay(documents, log.delivered.at(place) as Batch);
     documents.goOnAt(log.tailOf(own.name)?.nextCounter ?? 0);
     this.#documents = documents;
     for (const id of new Set([...before.keys(), ...documents.textIds()])) {

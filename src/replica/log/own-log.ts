@@ -41,11 +41,8 @@ export interface OwnLogContext {
   peerNetwork(): PeerNetwork | undefined;
   /** A log's first batch says whose log it is. */
   certify(batch: Batch): void;
-  /**
-   * Whether everything from this place in our order of delivery on is in memory. If not, it is read
-   * back.
-   */
-  isHere(from: number): boolean;
+  /** As `History.prepareFork`. */
+  prepareFork(place: number): boolean;
 }
 
 export class OwnLog {
@@ -167,11 +164,11 @@ export class OwnLog {
    * it. We accept it as our next batch only while nothing of ours waits for that place. And we
    * rename nothing under operations that no batch holds yet.
    */
-  holdsBack({ replicaId, previous }: Batch, splits: boolean): boolean {
+  holdsBack({ replicaId, previous }: Batch, forkPlace: number | undefined): boolean {
     const { log, writeQueue } = this.#context;
     const { hasPending } = this.#context.documents();
-    // Nor before the whole log is at hand, since the log says what the names mean.
-    if (splits && (hasPending || !this.#context.isHere(0))) return true;
+    // Nor before the documents can be rebuilt under the new names.
+    if (forkPlace !== undefined && (hasPending || !this.#context.prepareFork(forkPlace))) return true;
     const goesOnOurs = replicaId === this.#replicaId && previous === log.tailOf(this.#name)?.id;
     return goesOnOurs && (hasPending || writeQueue.ownUnkept > 0);
   }

@@ -101,7 +101,7 @@ export class Deeds {
     const world = this.#world;
     const { replica, node, runtime } = tab;
     if (this.#locking.has(tab) || replica.gate?.mayWrite(node.device.deviceKey) === false) return false;
-    if (replica.past() !== 'here') return false;
+    if (replica.verification.type === 'reading') return false;
     // Once she is given up, she signs nothing more.
     if (tab.device === this.#absentFounder) return true;
     const givenUp = node.index === bo && this.#absentFounder && deviceOf(this.#absentFounder);
@@ -145,7 +145,7 @@ export class Deeds {
   #backUp(tab: TabView, { to, afterMs }: Extract<Deed, { type: 'backup' }>): boolean {
     const world = this.#world;
     const link = linkOf(tab, true);
-    if (link === undefined || tab.replica.past() !== 'here') return false;
+    if (link === undefined || tab.replica.verification.type === 'reading') return false;
     const batches = [...tab.replica.batchesBeyond(new Map())];
     const take = (): void => {
       const restored = world.tab(to);

@@ -1,5 +1,6 @@
 /** Somebody who has the link and has seen every batch, but no member's keys: a reader with a changed client. */
 import { toHex, utf8 } from '../../base/bytes.ts';
+import { runsOf } from '../../mailbox/coverage.ts';
 import { mailboxKeysOf } from '../../mailbox/keys.ts';
 import { putPart } from '../../mailbox/parts.ts';
 import type { MailboxPorts } from '../../mailbox/ports.ts';
@@ -41,7 +42,7 @@ export async function forge(
   const put = (by: MailboxPorts, batches: readonly Batch[], replaces: readonly string[] = []) => {
     const isPacked = batches.length > 0 && random.below(3) === 0;
     const items = isPacked
-      ? [{ batches: [...batches], bytes: encodePack(nobleCrypto, batches).bytes }]
+      ? [{ runs: runsOf(batches), bytes: encodePack(nobleCrypto, batches).bytes }]
       : batches;
     return run(putPart(by, keys, items, { isLock: false, replaces, seenLocks: [] }));
   };

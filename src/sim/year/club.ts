@@ -1,12 +1,12 @@
 /** Runs the steps of a plan on real runtimes. */
 import { assertNever } from '../../base/assert.ts';
+import { copyLog } from '../../space/backup/copy-log.ts';
 import { within } from '../../space/until.ts';
 import { Checkers } from './checkers.ts';
 import { Member } from './member.ts';
 import { features, pairOf, type Step, type YearPlan } from './plan.ts';
 import type { VirtualWorld } from './world.ts';
 import { feedBatches } from '../../space/backup/take-backup.ts';
-import { readWholeLog } from '../../space/backup/whole-log.ts';
 import { Attachments } from './attachments.ts';
 import { Bookings } from './bookings.ts';
 import { pairedDevice } from './newcomers.ts';
@@ -321,8 +321,9 @@ export class Club {
     const { runtime } = member;
     const link = runtime.locks.shareLink();
     await this.#world.sleep(1000);
-    await readWholeLog(runtime.driver, runtime.replica).catch(() => undefined);
-    const backup = { link, batches: [...runtime.replica.batchesBeyond(new Map())] };
+    // A device that is moving to another key or generation can save only what memory has.
+    const copy = await copyLog(runtime).catch(() => undefined);
+    const backup = { link, batches: [...(copy?.backup.batches ?? runtime.replica.batchesBeyond(new Map()))] };
     this.#backups.set(member, backup);
     return backup;
   }

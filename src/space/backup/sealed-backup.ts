@@ -11,6 +11,9 @@ import {
   saltBytes,
   type Backup,
   type FileRefusal,
+  type SealedChunk,
+  chunkBytes,
+  chunkNonce,
 } from '../../sync/backup.ts';
 import { isPack } from '../../sync/batch.ts';
 
@@ -29,15 +32,42 @@ export async function sealBackup(
   storageKey: Uint8Array,
   backup: Backup,
 ): Promise<Uint8Array<ArrayBuffer>> {
-  const salt = crypto.getRandomValues(new Uint8Array(saltBytes));
-  const additionalData = encodeFileHeader(port, storageKey, salt, backup.batches.some(isPack));
-  const key = await importedKey(fileKeyOf(port, storageKey, salt), 'encrypt');
-  const parts: Uint8Array[] = [additionalData];
-  for (const { nonce: iv, bytes } of chunksOf(encodeBackup(backup))) {
-    const sealed = await crypto.subtle.encrypt({ name: 'AES-GCM', iv, additionalData }, key, exact(bytes));
-    parts.push(new Uint8Array(sealed));
+  const { header, seal } = await beginFile(port, storageKey, backup.batches.some(isPack));
+  return concatBytes(header, ...(await Promise.all(chunksOf(encodeBackup(backup)).map(seal))));
+}
+
+/** Chunks that are read from a `Blob` at once. */
+const chunksAtOnce = 64;
+
+/** The same for an encoded backup that need not fit into memory. */
+export async function sealBlob(
+  port: Crypto,
+  storageKey: Uint8Array,
+  plain: Blob,
+  hasPacks: boolean,
+): Promise<Blob> {
+  const { header, seal } = await beginFile(port, storageKey, hasPacks);
+  const count = Math.ceil(plain.size / chunkBytes);
+  const parts = [new Blob([header])];
+  for (let first = 0; first < count; first += chunksAtOnce) {
+    const read = await plain.slice(first * chunkBytes, (first + chunksAtOnce) * chunkBytes).arrayBuffer();
+    const sealed = chunksOf(new Uint8Array(read)).map(({ bytes }, n) =>
+      seal({ bytes, nonce: chunkNonce(first + n, first + n === count - 1) }),
+    );
+    parts.push(new Blob(await Promise.all(sealed)));
   }
-  return concatBytes(...parts);
+  return new Blob(parts, { type: 'application/octet-stream' });
+}
+
+async function beginFile(port: Crypto, storageKey: Uint8Array, hasPacks: boolean) {
+  const salt = crypto.getRandomValues(new Uint8Array(saltBytes));
+  const header = encodeFileHeader(port, storageKey, salt, hasPacks);
+  const key = await importedKey(fileKeyOf(port, storageKey, salt), 'encrypt');
+  const seal = async ({ nonce: iv, bytes }: SealedChunk) =>
+    new Uint8Array(
+      await crypto.subtle.encrypt({ name: 'AES-GCM', iv, additionalData: header }, key, exact(bytes)),
+    );
+  return { header, seal };
 }
 
 /** Whether a file was sealed with this key. `start`: at least its first kilobyte, or all of it. */

@@ -11,6 +11,7 @@ import { generationOf } from '../../sync/generation.ts';
 import type { Carried } from '../../sync/locks/carried.ts';
 import { Blanker } from './blank.ts';
 import { contentsOf } from './contents.ts';
+import type { Digest } from './digest.ts';
 import { keepUnmerged, offerHidden } from './offer.ts';
 import { apply, byDocument, changesIn, joined, streamOf, type Change } from './operations.ts';
 import { hasUnknownKind } from './tidy.ts';
@@ -36,13 +37,18 @@ export class Conversion {
   isBlanked = true;
   readonly #context: ConversionContext;
 
-  /** `batches`: those that count, of all generations. */
-  constructor(context: ConversionContext, batches: readonly Batch[]) {
+  /** `batches`: those that count, of all generations. `digest` stands for the first of them. */
+  constructor(context: ConversionContext, batches: readonly Batch[], digest?: Digest) {
     const { spaceId, generation, deviceKey, replicaId, wallMs } = (this.#context = context);
     const isOld = (batch: Batch): boolean => generationOf(batch) < generation;
     const log = (this.log = new BatchLog(nobleCrypto, {
       isRoot: batch => batch.sequence === 0 && isOld(batch),
     }));
+    if (digest !== undefined) {
+      for (const [name, { places, tail }] of digest.logs) log.resume(name, places, tail);
+      log.delivered.useShelf(digest.shelf);
+      this.stamps.observe(digest.stamp, wallMs);
+    }
     const delivered: Batch[] = [];
     log.load([...batches, ...rivalsFor(batches, isOld)], batch => void delivered.push(batch));
     for (const { stamp } of delivered) this.stamps.observe(stamp, wallMs);
@@ -58,10 +64,13 @@ export class Conversion {
 
     // An old batch may have been written on top of a base.
     const everything = this.#newDocuments();
-    const renamed = delivered.flatMap(batch => this.#replay([batch], everything).filter(() => isOld(batch)));
-    const old = ignoresForks(current, renamed, ends)
-      ? delivered.filter(isOld).flatMap(batch => [...changesIn(batch, merged)])
-      : renamed;
+    const renamed = (digest?.changes ?? [])
+      .filter(change => apply(everything, change))
+      .concat(delivered.flatMap(batch => this.#replay([batch], everything).filter(() => isOld(batch))));
+    const old =
+      digest === undefined && ignoresForks(current, renamed, ends)
+        ? delivered.filter(isOld).flatMap(batch => [...changesIn(batch, merged)])
+        : renamed;
     // Another tab has moved the disk, and has deleted what these build on.
     const late = batches.filter(batch => isOld(batch) && log.isWaiting(batch.id));
     late.sort((a, b) => compareHybridTime(a.stamp, b.stamp) || a.sequence - b.sequence);

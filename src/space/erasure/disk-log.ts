@@ -14,13 +14,20 @@ export interface DiskLog {
   readonly stored: StoredSpace;
   /** By key. A damaged pack is empty. */
   readonly packs: ReadonlyMap<string, readonly Batch[]>;
+  /** The keys of the packs that were not read. */
+  readonly skipped: readonly string[];
   /** The batches that have a record of their own. */
   readonly loose: readonly Batch[];
   /** Packs may overlap, so a batch can occur twice. */
   readonly all: readonly Batch[];
 }
 
-export async function readLog({ disk }: Platform, keys: SpaceKeys): Promise<DiskLog> {
+export async function readLog(
+  { disk }: Platform,
+  keys: SpaceKeys,
+  skips?: (key: string) => boolean,
+): Promise<DiskLog> {
+  const skipped: string[] = [];
   const stored = await disk.load();
   const packs = new Map<string, Batch[]>();
   if (stored.packs !== undefined) {
@@ -28,12 +35,13 @@ export async function readLog({ disk }: Platform, keys: SpaceKeys): Promise<Disk
     const directory = new PackDirectory();
     directory.merge(stored.packs);
     for (const key of [...directory.packs.keys()])
-      packs.set(key, await readPack(nobleCrypto, reader, directory, key));
+      if (skips?.(key) === true) skipped.push(key);
+      else packs.set(key, await readPack(nobleCrypto, reader, directory, key));
     const still = new Set(await reader.packKeys());
     if ([...packs.keys()].some(key => !still.has(key))) throw new Error('another tab has changed the packs');
   }
   const loose = decodeStored({ crypto: nobleCrypto, keys }, stored.batches).batches;
-  return { stored, packs, loose, all: [...packs.values(), loose].flat() };
+  return { stored, packs, skipped, loose, all: [...packs.values(), loose].flat() };
 }
 
 export const isDamaged = ({ stored, packs }: DiskLog): boolean =>

@@ -35,6 +35,8 @@ type State =
 const idle: State = { type: 'idle' };
 
 export class Erasure {
+  /** How much of the history the last erasure has read, from 0 to 1. It reads it twice: to check, and to move. */
+  progress = 0;
   readonly #runtime: SpaceRuntime;
   readonly #locks: SpaceLocks;
   readonly #load: () => Promise<typeof Mover>;
@@ -98,7 +100,10 @@ export class Erasure {
     const { check } = await this.#load();
     await until(driver, () => driver.isAtRest || driver.failure !== undefined);
     if (driver.failure !== undefined || driver.isClosed) return 'not-kept';
-    return (await check(this.#runtime)) ?? (this.#isSteady ? undefined : 'moving');
+    return (
+      (await check(this.#runtime, share => (this.progress = share / 2))) ??
+      (this.#isSteady ? undefined : 'moving')
+    );
   }
   get #mayErase(): boolean {
     return this.#locks.admins.isOwn && this.#locks.state.role === 'writer' && !this.#locks.isShutOut;
@@ -181,7 +186,7 @@ export class Erasure {
     try {
       const { move } = await this.#load();
       await until(driver, () => driver.isAtRest);
-      const read = await move(this.#runtime);
+      const read = await move(this.#runtime, share => (this.progress = (1 + share) / 2));
       await platform.disk.updateKeyring((keyring = emptyKeyring) => ({
         ...keyring,
         generation: Math.max(generation, keyring.generation ?? 0),

@@ -20,12 +20,14 @@ import {
 } from '../../sync/batch.ts';
 import { certificateFor } from '../../sync/certificate.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { pickedIncarnation } from '../../sync/generation.ts';
+import { pickedIncarnation, generationOf } from '../../sync/generation.ts';
 import { decodeList, encodeCarried, encodeList } from '../../sync/locks/carried.ts';
+import { rangesOf } from '../../sync/packs/key.ts';
 import { fileListIdOf } from '../files/list-id.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { Conversion } from './conversion.ts';
-import { isDamaged, keyOf, readLog, replacePacks } from './disk-log.ts';
+import { type Digest, readDigest } from './digest.ts';
+import { isDamaged, keyOf, readLog, replacePacks, type DiskLog } from './disk-log.ts';
 import { changesIn } from './operations.ts';
 import { erasedFile, tidy } from './tidy.ts';
 
@@ -38,18 +40,35 @@ const bodyBytesTarget = 128 * 1024;
 const requestsMap = 'erasures';
 
 type Body = Certificate | Operations | RecordBody;
-type Disk = Awaited<ReturnType<typeof readDisk>>;
+type Disk = Awaited<ReturnType<typeof judge>>;
+type Progress = (share: number) => void;
 
-async function readDisk({ platform, replica, credentials, keys }: SpaceRuntime) {
-  const log = await readLog(platform, keys);
+/** Reads the disk, and works out the carrier into `generation`. */
+async function convertDisk(runtime: SpaceRuntime, generation: number, progress: Progress) {
+  const streamed = await readDigest(runtime, generation, progress);
+  if (streamed !== undefined) {
+    const disk = await judge(runtime, streamed.rest, streamed.digest);
+    const converted = convert(runtime, disk, generation);
+    // Otherwise the disk has a fork.
+    if (!converted.conversion.log.isHoldingBack && converted.conversion.log.forked.size === 0)
+      return { disk, ...converted };
+  }
+  const disk = await judge(runtime, await readLog(runtime.platform, runtime.keys));
+  return { disk, ...convert(runtime, disk, generation) };
+}
+
+async function judge({ platform, replica, credentials }: SpaceRuntime, log: DiskLog, digest?: Digest) {
   // A gate that is behind lets old batches of the disk pass.
   const keyring = credentials.keyring && { ...credentials.keyring, generation: 0 };
   const gate = (await platform.load.locks()).gateOf({ ...credentials, keyring }, platform.device.deviceKey);
   gate?.hear(replica.gate?.records.map(({ batch }) => batch.bytes) ?? []);
-  return { ...log, gate, counting: gate?.open(log.all) ?? log.all };
+  const { records = [], shelf } = digest ?? {};
+  for (const record of records) gate?.note(record);
+  const rest = log.all.filter(batch => shelf?.placeOf(batch.id, batch) === undefined);
+  return { ...log, gate, digest, counting: records.concat(gate?.open(rest) ?? rest) };
 }
 
-function convert({ platform, spaceId }: SpaceRuntime, { counting }: Disk, generation: number) {
+function convert({ platform, spaceId }: SpaceRuntime, { counting, digest }: Disk, generation: number) {
   const {
     device: { deviceKey },
     disk,
@@ -64,14 +83,21 @@ function convert({ platform, spaceId }: SpaceRuntime, { counting }: Disk, genera
   const conversion = new Conversion(
     { spaceId, generation, deviceKey, replicaId, wallMs: clock.wallMs() },
     counting,
+    digest,
   );
   return { conversion, writer: { spaceId, replicaId, incarnation } };
 }
 
 /** A dry run (ERASE1). */
-export async function check(runtime: SpaceRuntime): Promise<'damaged' | 'unknown-kind' | undefined> {
-  const disk = await readDisk(runtime);
-  const { conversion } = convert(runtime, disk, (disk.gate?.generation ?? 0) + 1);
+export async function check(
+  runtime: SpaceRuntime,
+  progress: Progress,
+): Promise<'damaged' | 'unknown-kind' | undefined> {
+  const { disk, conversion } = await convertDisk(
+    runtime,
+    (runtime.replica.gate?.generation ?? 0) + 1,
+    progress,
+  );
   if (
     isDamaged(disk) &&
     conversion.log.waitingCount + conversion.log.countLacked(runtime.replica.durableClock) > 0
@@ -102,12 +128,16 @@ export function prepare({ documents: sessions, replica, spaceId }: SpaceRuntime,
 }
 
 /** Resolves with the ids of what it has read. If it rejects, the old log is as it was. */
-export async function move(runtime: SpaceRuntime): Promise<ReadonlySet<BatchId>> {
+export async function move(runtime: SpaceRuntime, progress: Progress): Promise<ReadonlySet<BatchId>> {
   const { driver, keys, platform, spaceId } = runtime;
-  const disk = await readDisk(runtime);
+  const { disk, conversion, writer } = await convertDisk(
+    runtime,
+    runtime.replica.gate?.generation ?? 0,
+    progress,
+  );
   const { gate, counting } = disk;
   assert(gate !== undefined, 'only a lock starts a generation');
-  const { conversion, writer } = convert(runtime, disk, gate.generation);
+  assert(gate.generation === generationOf(writer), 'the disk has the locks that the replica follows');
   const { log, merged, stamps } = conversion;
   const hasBase = gate.bases.some(({ id }) => log.has(id));
   if (!hasBase && !gate.owesBase) throw new Error('the disk has no base yet');
@@ -204,16 +234,19 @@ function inGroups<Item>(items: readonly Item[], sizeOf: (item: Item) => number):
 }
 
 function transactionOf(
-  { stored, packs, loose, all }: Disk,
+  { stored, packs, skipped, loose, all }: Disk,
   gate: Gate,
   carrier: readonly Batch[],
 ): StoreTransaction {
   const stays = (batch: Batch): boolean => !gate.isErased(batch);
   const dropped = [...packs].filter(([, batches]) => batches.length === 0 || !batches.every(stays));
   const rests = new Map(dropped.map(([key, batches]) => [key, batches.filter(stays)]));
+  for (const key of skipped) rests.set(key, []);
   const replaced = replacePacks(rests);
   const kept = new Set([loose.filter(stays), ...rests.values()].flat().map(({ id }) => id));
-  const oldLogs = new Set(all.flatMap(batch => (stays(batch) ? [] : batch.replicaId)));
+  const oldLogs = new Set(
+    [...all.filter(batch => !stays(batch)), ...skipped.flatMap(rangesOf)].map(({ replicaId }) => replicaId),
+  );
   return {
     batches: [...replaced.batches, ...carrier].map(batch => ({
       ...keyOf(batch),

@@ -2,40 +2,16 @@
 import { expect, test, vi } from 'vitest';
 import { isBlockKey } from '../../replica/history/batch-index.ts';
 import { VirtualDevice } from '../../sim/year/device.ts';
-import { VirtualWorld } from '../../sim/year/world.ts';
-import { isPack, isSigned, recordKinds, type Batch } from '../../sync/batch.ts';
+import { isPack, isSigned, recordKinds } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { rangesOf, signaturesKeyOf } from '../../sync/packs/key.ts';
 import { encodePack } from '../../sync/packs/pack.ts';
 import { copyLog, missingEntry } from '../backup/copy-log.ts';
 import { feedBatches } from '../backup/take-backup.ts';
-import { readWholeLog } from '../backup/whole-log.ts';
+import { storedBatches } from '../reading/whole-log.testing.ts';
 import { MailboxService } from '../services/mailbox.ts';
+import { reopen, Scene } from './scene.testing.ts';
 import { until } from '../until.ts';
-
-class Scene {
-  readonly world = new VirtualWorld(1);
-  readonly ana = new VirtualDevice(this.world, 'Ana');
-
-  async join(name: string, { isProbe = false } = {}): Promise<VirtualDevice> {
-    const device = new VirtualDevice(this.world, name, this.ana.runtime.locks.shareLink());
-    device.isProbe = isProbe;
-    await device.open();
-    return device;
-  }
-  async type(device: VirtualDevice, keys: number, letter = 'a'): Promise<void> {
-    for (let key = 0; key < keys; key++) {
-      device.append(letter);
-      await this.world.sleep(50);
-    }
-  }
-  settle(ms = 10_000): Promise<void> {
-    return this.world.sleep(ms);
-  }
-  isolate(...names: string[]): void {
-    this.world.network.links.partition(names.map(name => [name]));
-  }
-}
 
 const typed = 'a'.repeat(200);
 
@@ -64,14 +40,7 @@ const hasText = (device: VirtualDevice, text: string) =>
 const lostOf = ({ runtime }: VirtualDevice) => runtime.replica.history?.lostCount;
 const take = ({ runtime: { replica, driver } }: VirtualDevice, items: Uint8Array[]) =>
   feedBatches({ replica, driver, run: effects => driver.run(effects) }, items);
-async function reopen(device: VirtualDevice): Promise<void> {
-  await device.runtime.close();
-  await device.open();
-}
-async function logOf({ runtime: { driver, replica } }: VirtualDevice): Promise<Batch[]> {
-  await readWholeLog(driver, replica);
-  return [...replica.storedBeyond(new Map())];
-}
+const logOf = ({ runtime }: VirtualDevice) => storedBatches(runtime);
 
 story(
   '[PACK4] packs replace records and outbox rows, and give back the same signed batches',
@@ -418,7 +387,7 @@ for (const isFounders of [true, false])
 story(
   '[PACK10] backups and the mailbox hold single batches until the space is compacted, and then packs',
   async (scene, ana) => {
-    const backup = async () => (await logOf(ana), [...ana.runtime.replica.batchesBeyond(new Map())]);
+    const backup = async () => [...(await copyLog(ana.runtime)).backup.batches];
     const mailbox = new MailboxService(ana.runtime, { isOnByDefault: true });
     await scene.settle();
     expect((await backup()).some(isPack)).toBe(false);
@@ -484,7 +453,7 @@ for (const fault of ['whole', 'missing', 'damaged'])
   );
 
 story(
-  '[PACK11] a file is compared only with a loaded index, and a lock replaces the blocks',
+  '[PACK11] a file is compared only with a loaded index, and a lock keeps the blocks',
   async (scene, ana) => {
     await leaveBehind(scene, ana);
     await reopen(ana);
@@ -493,7 +462,7 @@ story(
     const before = blocksOf(ana);
     await ana.runtime.locks.lock({ stay: [], name: 'Ana' });
     await scene.settle();
-    expect(blocksOf(ana).map(key => before.includes(key))).toEqual([false, false, false]);
+    expect(blocksOf(ana).map(key => before.includes(key))).toEqual([true, true, true]);
     await ana.runtime.locks.eraseHistory('Ana');
     expect(blocksOf(ana)).toEqual([]);
   },
@@ -547,7 +516,9 @@ story(
     await expect(logOf(ana)).rejects.toMatchObject({ name: 'UnreadableLog' });
     failing.mockRestore();
     await scene.settle(11_000);
-    expect([ana.runtime.replica.past(), inMemory(ana)]).toEqual(['here', 200]);
+    expect([(await logOf(ana)).length, inMemory(ana)]).toEqual([201, 64]);
+    await until(ana.runtime.driver, () => !ana.runtime.replica.readFurther());
+    expect(inMemory(ana)).toBe(200);
     await scene.settle(61_000);
     expect(inMemory(ana)).toBe(64);
   },

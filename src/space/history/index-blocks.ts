@@ -3,8 +3,8 @@
  * opened (PACK11). Inside the checkpoint, they would be read at every opening and rewritten every few hundred keys.
  */
 import { blockKeyOf, isBlockKey, type BatchIndex } from '../../replica/history/batch-index.ts';
+import { span } from '../../sync/numbers.ts';
 import type { Context } from './context.ts';
-import { span } from './stored-log.ts';
 
 /** The size of a block, in units. At least as many fingerprints stay in the checkpoint. */
 const blockUnits = 8;
@@ -47,14 +47,14 @@ export class IndexBlocks {
 
   /** The block is damaged, or another tab has deleted it. */
   async #rebuild(from: number, to: number): Promise<void> {
-    const { log } = this.#context.state;
+    const { log, port } = this.#context.state;
     for (let next = from; next < to;) {
       const places = log.slice(span(next, to));
       for (const batch of await log.read(places)) this.#index.learn(batch);
       next += places.length;
     }
     // If it stays missing, it is rebuilt at the next opening.
-    if (log.lost.size === 0)
+    if (log.lost.size === 0 && port.config.gate?.isBehind !== true)
       await this.#context.commit({ packs: [this.#record(from, to)] }).catch(() => undefined);
   }
 
@@ -77,7 +77,7 @@ export class IndexBlocks {
     for (const { key } of packs) index.addBlock(key, size);
     if (this.isStoreDue) return true;
     port.renewCheckpoint();
-    // Each index has its own hash key, so a lock leaves the blocks of an earlier one behind.
+    // Each index has its own hash key, so a replay of the log leaves the blocks of an earlier one behind.
     const ours = new Set(index.blocks.map(({ key }) => key));
     const droppedPacks = (await log.disk.packKeys()).filter(key => isBlockKey(key) && !ours.has(key));
     if (port.config.slot === 0 && droppedPacks.length > 0) await context.commit({ droppedPacks });

@@ -2,30 +2,36 @@
 import type { DocumentId } from '../../base/ids.ts';
 import { BatchIndex, indexKeyBytes } from '../../replica/history/batch-index.ts';
 import { isRecord } from '../../replica/history/checkpoint.ts';
-import { longLogBatches, type History, type Past } from '../../replica/history/history.ts';
+import { longLogBatches, type History, type Prefix } from '../../replica/history/history.ts';
 import type { PackDirectory } from '../../replica/history/pack-directory.ts';
+import { Segments } from '../../replica/history/segments.ts';
 import { Summary } from '../../replica/history/summary.ts';
 import type { HistoryPort } from '../../replica/history/history-port.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import type { PackReader } from '../../storage/store.ts';
-import { isPack, isSigned, signatureBytes, type Batch } from '../../sync/batch.ts';
+import { isSigned, signatureBytes, type Batch } from '../../sync/batch.ts';
+import { span } from '../../sync/numbers.ts';
 import { itemsOf, type Item, type TakenPack } from '../../sync/packs/items.ts';
 import type { Platform } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { until } from '../until.ts';
 import { compact, dropSignatures, hasFormerFounderCompacted, isFounder, isRecordOf } from './compaction.ts';
 import { Context } from './context.ts';
+import { readPredecessors, replayPrefix } from './fork-replay.ts';
 import { IndexBlocks } from './index-blocks.ts';
 import { takeNextPack, takePack } from './intake.ts';
 import { Packer } from './packer.ts';
 import { countLacked, Scrubber } from './scrubber.ts';
 import { Sender } from './sender.ts';
 import { Signatures } from './signatures.ts';
-import { span, StoredLog } from './stored-log.ts';
+import { StoredLog } from './stored-log.ts';
 
 /** Work that nobody waits for begins this long after opening, and after the last pack has come. */
 const backgroundAfterMs = 1500;
 /** Old batches stay in memory this long after the last request, since people who look back click around. */
 const recalledForMs = 60_000;
+/** Memory holds at most this many of the latest batches for a search, which is about 80 MB. */
+const recalledBatchesMax = 131_072;
 const treeAfterMs = 5000;
 const repairEveryMs = 3000;
 /** In a file, fewer batches than this are not worth a pack. */
@@ -48,6 +54,7 @@ export class LongHistory implements History {
   readonly summary: Summary;
   readonly unit: number;
   readonly index: BatchIndex;
+  readonly segments: Segments;
   readonly records: Batch[] = [];
   readonly caches = new Map<DocumentId, Uint8Array>();
   /** Undefined until it has started, which a replica that is only read never does. */
@@ -55,7 +62,11 @@ export class LongHistory implements History {
   #compaction: { records: number; access: unknown; isCompacted: boolean } | undefined;
   /** From which place on somebody wants the log in memory, and when they last asked. */
   #wanted = { from: Infinity, atMs: -Infinity };
-  #recallFailure: 'damaged' | 'failed' | undefined;
+  /** The places at which batches wait to fork a log. While there are any, memory drops nothing. */
+  readonly #forkPlaces = new Set<number>();
+  #hasForkFailed = false;
+  /** Set only while the waiting batches are released. */
+  forkPrefix: Prefix | undefined;
   /** When it started, or a pack last added to the log, which then had `#length` batches. */
   #busyMs = 0;
   #length = 0;
@@ -70,6 +81,7 @@ export class LongHistory implements History {
     this.port = port;
     this.unit = disk.longLogBatches ?? longLogBatches;
     this.index = new BatchIndex(port.log, randomBytes(indexKeyBytes));
+    this.segments = new Segments(this.unit);
     this.log = new StoredLog(
       port,
       { ...reader, scrub: (after, count) => disk.scrub(after, count) },
@@ -114,10 +126,12 @@ export class LongHistory implements History {
     const { delivered } = port.log;
     this.trimMemory();
     if (isPlain && (isCalm || isClosing)) port.checkpoint(this, isClosing);
-    // The move deletes this log. A job would store parts of it again, or report them as lost.
-    if (isClosing || port.config.gate?.isBehind === true) return;
+    if (isClosing) return;
     if (this.index.loadedFrom > 0 && (isCalm || port.log.waitingCount > 0))
       context.run('loading the index', () => blocks.load().then(() => false));
+    if (this.#forkPlaces.size > 0) context.run('forking', () => this.#fork());
+    // The move deletes this log. A job would store parts of it again, or report them as lost.
+    if (port.config.gate?.isBehind === true) return;
     if (!isCalm || this.index.loadedFrom > 0) return;
 
     summary.tick(nowMs);
@@ -140,9 +154,9 @@ export class LongHistory implements History {
     }
   }
 
-  /** A fork, or an earlier version's snapshot that is not yet proven, needs the batches where they are. */
+  /** A fork that is set aside, or an earlier version's snapshot that is not yet proven, needs the batches where they are. */
   get #isPlain(): boolean {
-    return this.port.isVerified && !this.port.hasForks;
+    return this.port.isVerified && !this.port.hasForkAside;
   }
 
   get #context(): Context {
@@ -167,6 +181,11 @@ export class LongHistory implements History {
     this.index.add(batch);
     if (isRecord(batch)) this.records.push(batch);
     const place = summary.count++;
+    if (summary.count % this.unit === 0)
+      this.segments.learn(
+        summary.count / this.unit - 1,
+        span(summary.count - this.unit, summary.count).map(at => this.port.log.delivered.at(at)),
+      );
     // Whole packs are added in idle time.
     if (summary.building?.count !== place || batch.pack !== undefined) return;
     summary.building.tree.add(batch.id);
@@ -182,6 +201,9 @@ export class LongHistory implements History {
       (sum, key) => sum + countLacked(this, key),
       this.log.lost.size,
     );
+  }
+  hasLost(from: number, to: number): boolean {
+    return [...this.log.lost].some(place => from <= place && place < to);
   }
   isLost(batch: Batch): boolean {
     return (
@@ -203,39 +225,88 @@ export class LongHistory implements History {
   trimMemory(): void {
     const { delivered } = this.port.log;
     const count = Math.min(this.summary.count, this.#keptFrom, delivered.heldFrom + 32 * this.unit);
+    if (!this.#isPlain || this.#forkPlaces.size > 0) return;
+    const proofs = this.port.log.proofsOfForks().flat();
+    this.port.log.pasts.update();
     // A guest's certificate comes before all history, which uploading it would otherwise read back.
-    if (this.#isPlain) delivered.letGo(count, ({ body, pack }) => body.type !== 'operations' && !pack);
+    delivered.letGo(
+      count,
+      batch => (batch.body.type !== 'operations' && !batch.pack) || proofs.includes(batch),
+    );
   }
 
-  past(from: number): Past {
-    const atMs = this.port.config.clock.monotonicMs();
-    if (from <= this.#wanted.from) this.#wanted = { from, atMs };
-    if (this.port.log.delivered.heldFrom <= from) return 'here';
-    // A replica that was replaced runs no more jobs.
-    if (this.#jobs?.context.isOpen === false) return 'failed';
-    if (this.#recallFailure === 'damaged' && this.log.lost.size === 0) this.#recallFailure = undefined;
-    this.#jobs?.context.run('reading', () => this.#recall(), this.#recallFailure === undefined ? 0 : 10_000);
-    return this.#recallFailure ?? 'reading';
+  readFurther(): boolean {
+    const { heldFrom, length } = this.port.log.delivered;
+    const limit = Math.max(0, length - recalledBatchesMax);
+    if (heldFrom <= limit || this.#jobs?.context.isOpen === false) return false;
+    const further = Math.max(limit, heldFrom - Math.max(this.unit, length - heldFrom));
+    const from = this.#wanted.from < heldFrom ? this.#wanted.from : further;
+    this.#wanted = { from, atMs: this.port.config.clock.monotonicMs() };
+    this.#jobs?.context.run('reading', () => this.#recall(), this.log.lost.size === 0 ? 0 : repairEveryMs);
+    return true;
   }
 
-  async #recall(): Promise<boolean> {
+  async #recall(from = this.#keptFrom): Promise<boolean> {
     const { delivered } = this.port.log;
-    try {
-      // Without its fingerprint, a batch could be mistaken for another branch's that a stored pack holds.
+    // Without its fingerprint, a batch could be mistaken for another branch's that a stored pack holds.
+    await this.loadIndex();
+    for (let to = delivered.heldFrom; to > from && this.#context.isOpen; to -= 2 * this.unit)
+      delivered.putBack(await this.log.read(span(Math.max(from, to - 2 * this.unit), to)));
+    this.#context.flush();
+    return false;
+  }
+
+  async readSome(places: readonly number[]): Promise<(Batch | undefined)[]> {
+    const some = this.log.slice(places);
+    if (some.some(place => this.port.log.delivered.at(place) === undefined)) {
       await this.loadIndex();
-      for (let to = delivered.heldFrom; to > this.#keptFrom && this.#context.isOpen; to -= 2 * this.unit) {
-        delivered.putBack(await this.log.read(span(Math.max(this.#keptFrom, to - 2 * this.unit), to)));
-        this.#wanted.atMs = this.#context.nowMs;
-      }
-      this.#recallFailure =
-        delivered.heldFrom > this.#keptFrom && this.log.lost.size > 0 ? 'damaged' : undefined;
+      if (this.#jobs?.context.isOpen === false) throw new Error('the replica is closed');
+    }
+    return this.log.readEach(some);
+  }
+
+  // ── Forks ─────────────────────────────────────────────────────────────────────────────────────────────────
+
+  prepareFork(place: number): boolean {
+    const isReady = this.forkPrefix ? this.#forkPlaces.has(place) : this.port.log.delivered.isWhole;
+    if (isReady || this.forkPrefix) return isReady;
+    this.#forkPlaces.add(place);
+    this.#jobs?.context.run('forking', () => this.#fork());
+    return false;
+  }
+  get isPreparingFork(): boolean {
+    return this.#forkPlaces.size > 0 && !this.#hasForkFailed;
+  }
+
+  async #fork(): Promise<boolean> {
+    const context = this.#context;
+    const { log } = this.port;
+    const { splits } = log;
+    const places = [...this.#forkPlaces];
+    const first = Math.min(...places);
+    if (places.length === 0) return false;
+    try {
+      await this.#recall(first);
+      if (log.delivered.heldFrom > first) throw new Error('a part of the history is lost');
+      for (const place of places) log.delivered.putBack(await readPredecessors(context, place));
+      const prefix = await replayPrefix(context, first);
+      // Pending edits hold a fork back too, and the replay would have been in vain.
+      const isDue = (): boolean => !context.isOpen || !context.runtime.replica.isBatching;
+      while (!isDue()) await until(context.runtime.driver, isDue);
+      if (!context.isOpen || log.splits !== splits || this.#forkPlaces.size > places.length) return true;
+      this.forkPrefix = prefix;
       this.port.releaseWaiting();
-      return false;
+      this.forkPrefix = undefined;
+      this.#forkPlaces.clear();
+      this.#hasForkFailed = false;
+      // One fork may have uncovered another.
+      this.port.releaseWaiting();
+      return true;
     } catch (error) {
-      this.#recallFailure = 'failed';
+      this.#hasForkFailed = true;
       throw error;
     } finally {
-      this.#context.flush();
+      context.flush();
     }
   }
 
@@ -258,22 +329,13 @@ export class LongHistory implements History {
     this.#jobs?.signatures.message(link, bytes);
   }
 
-  itemsOf(batches: readonly Batch[]): Item[] {
-    return itemsOf(this.port.config.crypto, batches, this.isCompacted ? exportedPackMin : Infinity);
+  itemsOf(batches: readonly Batch[], packs = this.isCompacted): Item[] {
+    return itemsOf(this.port.config.crypto, batches, packs ? exportedPackMin : Infinity);
   }
   /** For a mailbox, which must know what each pack has proved to hold. */
   takePack(bytes: Uint8Array): Promise<TakenPack | undefined> {
     const context = this.#context;
     return takePack(context, bytes, this.port.config.replicaId).finally(() => context.flush());
-  }
-  /** Records are repeated outside their packs, since locks are read before anything else. */
-  export(batches: readonly Batch[]): Uint8Array[] {
-    return this.itemsOf(batches)
-      .flatMap(item => [
-        item,
-        ...(isPack(item.bytes) ? item.batches.filter(({ body }) => body.type === 'record') : []),
-      ])
-      .map(({ bytes }) => bytes);
   }
 
   // ── Compaction ────────────────────────────────────────────────────────────────────────────────────────────

@@ -1,6 +1,7 @@
 /** Opens a replica on a disk that has packs or a checkpoint. The entry point of this folder. */
 import type { ReplicaConfig } from '../../replica/config.ts';
-import { isCheckpoint } from '../../replica/history/checkpoint.ts';
+import type { SpaceState } from '../../replica/disk/snapshot.ts';
+import { isCheckpoint, blocksOf } from '../../replica/history/checkpoint.ts';
 import { checkpointVersion } from '../../replica/history/history.ts';
 import { PackDirectory } from '../../replica/history/pack-directory.ts';
 import { openWithHistory, type openReplica } from '../../replica/open-replica.ts';
@@ -17,14 +18,14 @@ import { readPack } from './stored-log.ts';
 type Config = Omit<ReplicaConfig, 'replicaId' | 'incarnation'>;
 
 /** Leaves a replica's constructor. It never leaves this module. */
-class UnusableCheckpoint extends Error {
-  /** It may be usable with these blocks of its index. */
-  readonly blockKeys: readonly string[];
+class UnusableCheckpoint extends Error {}
 
-  constructor(blockKeys: readonly string[] = []) {
-    super();
-    this.blockKeys = blockKeys;
-  }
+/** Like `openReplica`. Undefined if the whole log must be read instead. */
+export type Resumer = (config: Config, stored: StoredSpace, incarnationMin: number) => Replica | undefined;
+
+interface Unpacked {
+  readonly directory: PackDirectory;
+  readonly packed: Batch[];
 }
 
 export class HistoryEngine {
@@ -49,36 +50,47 @@ export class HistoryEngine {
     stored: StoredSpace,
     incarnationMin: number,
   ): Promise<Replica | undefined> {
-    const { snapshot } = stored;
-    if (snapshot === undefined || !isCheckpoint(snapshot.state) || stored.damaged.length > 0)
-      return undefined;
-    const { directory, packed } = await this.#unpack(stored, snapshot);
-    const open = (blocks?: readonly (Uint8Array | undefined)[]): Replica =>
-      openWithHistory(config, stored, incarnationMin, port => {
-        const history = new LongHistory(port, platform, this.#reader, directory);
-        const { index } = history;
-        const logs = port.restoreCheckpoint(snapshot.state, history);
-        if (logs === undefined) throw new UnusableCheckpoint();
-        if (blocks && index.blocks.every((block, at) => index.fill(block, blocks[at]))) index.loadedFrom = 0;
-        history.summary.count = index.size;
-        port.replay(stored, packed, logs);
-        // A fork, which renames what the checkpoint holds, a gap, or a dependency that only a block knows.
-        if (port.log.waitingCount > 0) throw new UnusableCheckpoint(index.blocks.map(({ key }) => key));
-      });
-    try {
+    const open = async (readsBlocks: boolean) =>
+      (await this.resumer(platform, stored, [], readsBlocks))?.(config, stored, incarnationMin);
+    // A later batch may have a dependency that only a block knows.
+    const replica = (await open(false)) ?? (await open(true));
+    // The platform holds `stored` while the space is open, and a checkpoint has megabytes.
+    if (stored.snapshot) Object.assign(stored.snapshot, { state: Uint8Array.of(checkpointVersion) });
+    return replica;
+  }
+
+  /** Reads the packs beyond the checkpoint of `read`, if it has one. `journal`: as for `opener`. */
+  async resumer(
+    platform: Platform,
+    read: StoredSpace,
+    journal: readonly StoreTransaction[],
+    readsBlocks = true,
+  ): Promise<Resumer | undefined> {
+    const { snapshot } = read;
+    if (snapshot === undefined || !isCheckpoint(snapshot.state) || read.damaged.length > 0) return undefined;
+    const { keys, areNeeded } = blocksOf(snapshot.state);
+    const records = readsBlocks || areNeeded ? await this.#reader.readPacks(keys) : undefined;
+    const blocks = records && new Map(keys.map((key, at) => [key, records[at]]));
+    const { directory, packed } = await this.#unpack(read, snapshot);
+    return (config, stored, incarnationMin) => {
+      // A fork has dropped it meanwhile.
+      if (journal.some(transaction => transaction.snapshot === null)) return undefined;
+      addReceived({ directory, packed }, journal);
       try {
-        return open();
+        return openWithHistory(config, stored, incarnationMin, port => {
+          const history = new LongHistory(port, platform, this.#reader, directory);
+          const state = port.restoreCheckpoint(snapshot.state, history, blocks);
+          if (state === undefined || isErased(history, state)) throw new UnusableCheckpoint();
+          history.summary.count = history.index.size;
+          // What waits is a fork, which renames what the checkpoint holds, or lacks a dependency.
+          if (!port.replay(stored, packed, state) || port.log.waitingCount > 0)
+            throw new UnusableCheckpoint();
+        });
       } catch (error) {
-        if (!(error instanceof UnusableCheckpoint) || error.blockKeys.length === 0) throw error;
-        return open(await this.#reader.readPacks(error.blockKeys));
+        if (error instanceof UnusableCheckpoint) return undefined;
+        throw error;
       }
-    } catch (error) {
-      if (error instanceof UnusableCheckpoint) return undefined;
-      throw error;
-    } finally {
-      // The platform holds `stored` while the space is open, and a checkpoint has megabytes.
-      Object.assign(snapshot, { state: Uint8Array.of(checkpointVersion) });
-    }
+    };
   }
 
   /** Reads all packs of `read`. The result also takes those that `journal` has by the time of its call. */
@@ -89,14 +101,7 @@ export class HistoryEngine {
   ): Promise<typeof openReplica> {
     const { directory, packed } = await this.#unpack(read);
     return (config, stored, incarnationMin) => {
-      // The batches of our own packs are in `stored` too, with their signatures.
-      const received = journal.filter(transaction => transaction.packed === undefined);
-      for (const { key, bytes } of received.flatMap(({ packs = [] }) => packs)) {
-        const batches = directory.packs.has(key) ? undefined : decodePack(nobleCrypto, bytes);
-        if (batches?.ok !== true) continue;
-        packed.push(...batches.value);
-        directory.add(key, false);
-      }
+      addReceived({ directory, packed }, journal);
       return openWithHistory(config, stored, incarnationMin, port => {
         new LongHistory(port, platform, this.#reader, directory);
         port.replay(stored, packed);
@@ -114,7 +119,7 @@ export class HistoryEngine {
     return history;
   }
 
-  async #unpack({ packs = [] }: StoredSpace, beyond?: Snapshot) {
+  async #unpack({ packs = [] }: StoredSpace, beyond?: Snapshot): Promise<Unpacked> {
     const directory = new PackDirectory();
     directory.merge(packs);
     const unpacked: Batch[][] = [];
@@ -125,4 +130,26 @@ export class HistoryEngine {
     unpacked.sort(([a], [b]) => (a?.stamp.wallMs ?? 0) - (b?.stamp.wallMs ?? 0));
     return { directory, packed: unpacked.flat() };
   }
+}
+
+function addReceived({ directory, packed }: Unpacked, journal: readonly StoreTransaction[]): void {
+  // The batches of our own packs are among the single records too, with their signatures.
+  const received = journal.filter(transaction => transaction.packed === undefined);
+  for (const { key, bytes } of received.flatMap(({ packs = [] }) => packs)) {
+    const batches = directory.packs.has(key) ? undefined : decodePack(nobleCrypto, bytes);
+    if (batches?.ok !== true) continue;
+    packed.push(...batches.value);
+    directory.add(key, false);
+  }
+}
+
+/** Whether a move may have deleted batches of this checkpoint (ERASE12). It deletes all old packs at once. */
+function isErased({ port, index, log }: LongHistory, state: SpaceState): boolean {
+  const { gate } = port.config;
+  if (gate?.hasErased(index.logs, port.log) !== true) return false;
+  const oldest = index.logs.reduce(
+    (place, { replicaId }) => Math.min(place, port.log.placeIn(replicaId, 1)),
+    index.size - 1,
+  );
+  return !gate.isBehind || port.isOfThisKey(state) || log.directory.keyAt(port.log.at(oldest)) === undefined;
 }

@@ -3,9 +3,9 @@ import type { ReplicaId } from '../../base/ids.ts';
 import { clockToldMax } from '../../base/limits.ts';
 import { scrubEveryMs, scrubRestMs } from '../../replica/disk/scrubber.ts';
 import { encodeSyncMessage } from '../../sync/messages.ts';
+import { span } from '../../sync/numbers.ts';
 import { rangesOf, signaturesKeyOf } from '../../sync/packs/key.ts';
 import type { Context } from './context.ts';
-import { span } from './stored-log.ts';
 
 export class Scrubber {
   dueMs: number;
@@ -57,8 +57,11 @@ export class Scrubber {
       log.directory.setRepaired(key);
     }
     const from = new Map<ReplicaId, number>();
-    for (const { replicaId, sequence } of [...log.lost].map(place => port.log.at(place)))
-      if (from.size < clockToldMax) from.set(replicaId, Math.min(sequence, from.get(replicaId) ?? Infinity));
+    for (const place of log.lost) {
+      const name = port.log.nameAt(place);
+      if (from.size < clockToldMax)
+        from.set(name, Math.min(port.log.at(place).sequence, from.get(name) ?? Infinity));
+    }
     const links = port.links();
     const link = links[this.#repairs++ % links.length];
     if (link !== undefined && from.size > 0)

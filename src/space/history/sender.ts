@@ -63,7 +63,7 @@ export class Sender {
     const sent = this.#sentOn(link, places);
     // A few batches go with their signatures, which saves the peer a second request.
     const packedMin = unit / 4;
-    const isForked = port.hasForks;
+    const { hasForkAside } = port;
     const loose: number[] = [];
     let missing = 0;
     const sendLoose = async (): Promise<void> => {
@@ -75,7 +75,10 @@ export class Sender {
       );
     };
     for (const place of places) {
-      const key = isForked ? undefined : log.directory.keyAt(port.log.at(place));
+      const position = port.log.at(place);
+      // A pack with this number may hold another branch.
+      const isAmbiguous = hasForkAside || port.log.nameAt(place) !== position.replicaId;
+      const key = isAmbiguous ? undefined : log.directory.keyAt(position);
       if (key !== undefined && sent.has(key)) continue;
       if (key === undefined || places.length < packedMin) {
         loose.push(place);

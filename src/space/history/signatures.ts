@@ -75,20 +75,13 @@ export class Signatures {
 
   async #runOf({ last, count }: Request): Promise<Batch[]> {
     const { port, log } = this.#context.state;
-    const run: Batch[] = [];
-    // This also follows the right branch of a fork, after which everything is in memory.
-    for (
-      let batch = port.log.get(last);
-      batch && run.length < count;
-      batch = batch.previous && port.log.get(batch.previous)
-    )
-      run.push(batch);
     await this.#context.state.loadIndex();
     const end = port.log.find(last);
-    if (run.length === count || end === undefined || end.sequence + 1 < count) return run.reverse();
-    return log.read(
-      log.slice(log.placesOf({ replicaId: end.replicaId, from: end.sequence + 1 - count, count })),
-    );
+    if (end === undefined || end.sequence + 1 < count) return [];
+    const name = port.log.nameOf(end);
+    const line = [name, ...port.log.forebearsOf(name)];
+    const places = log.placesOf({ replicaId: end.replicaId, from: end.sequence + 1 - count, count });
+    return log.read(log.slice(places.filter(place => line.includes(port.log.nameAt(place)))));
   }
 
   /** Completes one pack. False if none can be completed now. */

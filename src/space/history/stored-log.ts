@@ -6,6 +6,7 @@ import type { PackDirectory } from '../../replica/history/pack-directory.ts';
 import type { HistoryPort } from '../../replica/history/history-port.ts';
 import type { BatchKey, PackReader, Store } from '../../storage/store.ts';
 import { fillSignature, isSigned, signatureBytes, type Batch } from '../../sync/batch.ts';
+import { span } from '../../sync/numbers.ts';
 import { signaturesKeyOf, type Range } from '../../sync/packs/key.ts';
 import { decodePack } from '../../sync/packs/pack.ts';
 
@@ -14,9 +15,6 @@ export type HistoryDisk = PackReader & Pick<Store, 'scrub'>;
 const firstId = '0'.repeat(64) as BatchId;
 /** Bounds the memory of one read if the batches are pastes or pictures. */
 const sliceBytesMax = 4 * 1024 * 1024;
-
-export const span = (from: number, to: number): number[] =>
-  Array.from({ length: Math.max(0, to - from) }, (_, n) => from + n);
 
 export const signatureAt = (signatures: Uint8Array, at: number): Uint8Array =>
   signatures.subarray(at * signatureBytes, (at + 1) * signatureBytes);
@@ -84,17 +82,23 @@ export class StoredLog {
     );
   }
 
-  /** The places of those batches that the log has. After a fork, only up to the fork. */
+  /** The places of those batches that the log has, in all branches. */
   placesOf({ replicaId, from, count }: Range): number[] {
-    const places = this.#port.log.branchNamed(replicaId)?.places;
-    return span(from, from + count).flatMap(sequence => places?.at(sequence) ?? []);
+    return this.#port.log
+      .branchesOf(replicaId)
+      .flatMap(({ base, places }) =>
+        span(Math.max(base, from), from + count).flatMap(sequence => places.at(sequence - base) ?? []),
+      );
   }
 
   /** In the order of `places`, without those that are lost. */
   async read(places: readonly number[]): Promise<Batch[]> {
+    return (await this.readEach(places)).filter(batch => batch !== undefined);
+  }
+  async readEach(places: readonly number[]): Promise<(Batch | undefined)[]> {
     const inMemory = places.map(place => this.#port.log.delivered.at(place));
     const found = await this.readDisk(places.filter((_, at) => inMemory[at] === undefined));
-    return places.flatMap((place, at) => inMemory[at] ?? found.get(place) ?? []);
+    return places.map((place, at) => inMemory[at] ?? found.get(place));
   }
 
   /** What the disk lacks of these is written again from memory, or else counts as lost. */

@@ -1,28 +1,38 @@
-/** What the log says of each device that a new lock can list. The whole log must be in memory. */
+/** What the log says of each device that a new lock can list. */
 import { decisionRecordIdOf, type DeviceId, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import { editsIn, type Edit } from '../../replica/documents/edits-in.ts';
 import { writersIn } from '../../replica/locks/new-lock.ts';
-import type { Replica } from '../../replica/replica.ts';
+import type { ReplicaDriver } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { isListed } from '../../sync/locks/access.ts';
 import { readRecord, type PublicKey } from '../../sync/locks/records.ts';
 import { deviceOf } from './lock-state.ts';
 import type { Candidate, EditingLink } from './locks.ts';
+import { readLogEnds } from './log-ends.ts';
 
 /** Typing makes a batch for each key, so the last words are spread over this many. */
 const lastBatches = 200;
 const lastUnits = 60;
 
-export function candidatesIn(
-  replica: Replica,
+/** Rejects with `UnreadableLog`. */
+export async function readCandidates(
+  driver: ReplicaDriver,
   spaceId: SpaceId,
-  goodLinks: readonly EditingLink[],
-): Candidate[] {
+  goodLinks: () => readonly EditingLink[],
+): Promise<Candidate[]> {
+  const { replica } = driver;
+  // Some of a device's batches are not a person's edits.
+  const ends = await readLogEnds(driver, replica, 2 * lastBatches).catch((error: unknown) => {
+    if (driver.replica === replica) throw error;
+  });
+  // Another admin's lock has replaced the replica meanwhile.
+  if (ends === undefined || driver.replica !== replica) return readCandidates(driver, spaceId, goodLinks);
+  const delivered = replica.history === undefined ? [...replica.delivered] : ends();
   const decisions = decisionRecordIdOf(nobleCrypto, spaceId);
   const links = new Map<PublicKey, NonNullable<Candidate['link']>>();
   const entries = new Map<DeviceId, PublicKey>();
   const edits = new Map<DeviceId, Parameters<typeof editsIn>[0][]>();
-  for (const batch of replica.delivered) {
+  for (const batch of [...(replica.history?.records ?? []), ...delivered]) {
     const deviceId = batch && replica.deviceOf(batch.replicaId);
     if (batch === undefined || deviceId === undefined) continue;
     const record = readRecord(batch);
@@ -37,14 +47,14 @@ export function candidatesIn(
     own.push(batch);
   }
   const locks = replica.gate?.access.locks ?? [];
-  return writersIn(replica).flatMap(({ deviceKey, firstMs, lastMs }) => {
+  return writersIn({ gate: replica.gate, delivered }).flatMap(({ deviceKey, firstMs, lastMs }) => {
     const deviceId = deviceOf(deviceKey);
     if (deviceId === replica.deviceId) return [];
     return {
       deviceId,
       firstMs,
       lastMs,
-      invitedBy: goodLinks.find(({ entered }) => entered.includes(deviceId))?.deviceId,
+      invitedBy: goodLinks().find(({ entered }) => entered.includes(deviceId))?.deviceId,
       link: links.get(entries.get(deviceId) ?? ''),
       // A lock that keeps the link lists everybody without asking.
       wasKept: locks.length > 0 && locks.every(lock => !lock.keptLink && isListed(lock, deviceKey)),

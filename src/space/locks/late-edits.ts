@@ -13,10 +13,12 @@ import type { Document } from '../../crdt/document/document.ts';
 import { cellsOf, isSameValue, type Cell } from '../../crdt/undo/cells.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
 import type { Value } from '../../crdt/value.ts';
-import { TextTimeline } from '../../replica/documents/text-timeline.ts';
+import type { TextTimeline } from '../../replica/documents/text-timeline.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { documentSection, type Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
+import { type LogReader, detached } from '../reading/log-reader.ts';
+import { readTimeline } from '../reading/read-timeline.ts';
 import { cutOf } from './lock-context.ts';
 
 /** What devices write by themselves, and bookings, which are released on their sheet. */
@@ -33,24 +35,35 @@ export interface LateEdit {
   readonly undo: readonly ((document: Document) => void)[];
 }
 
-/** One for each document. The whole log must be in memory. */
-export function lateEditsOf(
-  replica: Replica,
+/** One for each document. It streams the whole log, since undoing a value needs the one before it. */
+export async function lateEditsOf(
+  reader: LogReader,
   spaceId: SpaceId,
   catalogue: Document,
   device: DeviceId,
-): LateEdit[] {
+): Promise<LateEdit[]> {
+  const { replica } = reader;
   const known = cutOf(replica, catalogue, device)?.known;
-  const batches = [...replica.delivered].filter(batch => batch !== undefined);
-  const late = batches.filter(
-    ({ replicaId, sequence }) =>
-      known && replica.deviceOf(replicaId) === device && sequence >= (known.get(replicaId) ?? 0),
-  );
-  const lateIds = new Set(late.map(({ id }) => id));
-  const documentIds = new Set(late.flatMap(sectionsOf).map(({ documentId }) => documentId));
+  if (known === undefined) return [];
+  const lateIds = new Set<BatchId>();
+  const documentIds = new Set<DocumentId>();
+  /** Those that change values. Most only type. */
+  const batches: Batch[] = [];
+  let firstLate = Infinity;
+  for await (const some of reader.stream(0, replica.delivered.length))
+    for (const { batch, place } of some) {
+      const { id, replicaId, sequence } = batch;
+      if (sectionsOf(batch).some(({ kind }) => kind === documentSection)) batches.push(detached(batch));
+      if (replica.deviceOf(replicaId) !== device || sequence < (known.get(replicaId) ?? 0)) continue;
+      firstLate = Math.min(firstLate, place);
+      lateIds.add(id);
+      for (const { documentId } of sectionsOf(batch)) documentIds.add(documentId);
+    }
   documentIds.delete(decisionRecordIdOf(nobleCrypto, spaceId));
-  return [...documentIds].flatMap(documentId => {
-    const { inserted, deleted } = textChanges(replica, documentId, lateIds);
+  const texts = new Map<DocumentId, ReturnType<typeof textChanges>>();
+  for (const id of documentIds)
+    texts.set(id, textChanges(await readTimeline(reader, id, 0, firstLate), lateIds));
+  return [...texts].flatMap(([documentId, { inserted, deleted }]) => {
     const values = valueChanges(replica, documentId, batches, lateIds);
     if (inserted.length + deleted.length + values.length === 0) return [];
     const words = (texts: typeof inserted, side: 'before' | 'after'): string[] =>
@@ -77,8 +90,7 @@ export function lateEditsOf(
 
 const sectionsOf = ({ body }: Batch) => (body.type === 'operations' ? body.sections : []);
 
-function textChanges(replica: Replica, documentId: DocumentId, late: ReadonlySet<BatchId>) {
-  const timeline = new TextTimeline(replica.text(documentId), documentId, replica);
+function textChanges(timeline: TextTimeline, late: ReadonlySet<BatchId>) {
   const theirs = timeline.moments().map(moment => ({ ...moment, texts: [] }));
   const stretches = timeline.merge({ fork: 0, mine: theirs.filter(({ id }) => !late.has(id)), theirs });
   return {

@@ -5,13 +5,13 @@ import { lockDevicesMax } from '../../base/limits.ts';
 import { newLock, writersIn } from '../../replica/locks/new-lock.ts';
 import { lockChanceBytes } from '../../sync/locks/lock-keys.ts';
 import type { PublicKey } from '../../sync/locks/records.ts';
-import { readWholeLog } from '../backup/whole-log.ts';
 import type { Codes } from '../recovery/codes.ts';
 import { until } from '../until.ts';
 import type { Admins } from './admins.ts';
 import { writeCuts, writeLineage } from './lock-context.ts';
 import { deviceOf } from './lock-state.ts';
 import type { LockRefusal, LockState, NewLock } from './locks.ts';
+import { readLogEnds } from './log-ends.ts';
 import { tellOlderTabs } from './older-tabs.ts';
 import { keysOf, type SpaceCredentials } from './opening.ts';
 
@@ -36,27 +36,25 @@ export async function signLock(
   const { ciphers, driver, platform, spaceId } = admins.context;
   const [{ replica }, signer] = [driver, toHex(platform.device.deviceKey)];
   const isRefused = (): boolean => replica.status().keeping.type === 'not-kept';
-  const readLog = (): Promise<boolean> =>
-    readWholeLog(driver, replica).then(
-      () => true,
-      () => false,
-    );
-  const listWriters = () => writersIn(replica).filter(({ deviceKey }) => stay.includes(deviceOf(deviceKey)));
-  const isRead = await readLog();
+  const readEnds = () => readLogEnds(driver, replica, 1).catch(() => undefined);
+  let ends = await readEnds();
+  const allWriters = () => writersIn({ gate: replica.gate, delivered: ends?.() ?? [] });
+  const listWriters = () => allWriters().filter(({ deviceKey }) => stay.includes(deviceOf(deviceKey)));
   // A device that is not in yet may have come from a backup, with nobody left to let it in (LOCK15).
   if (replica.isReader || replica.gate?.access.locks.length === 0) return 'reader';
   if (hasMoved()) return 'moving';
-  if (!isRead || isRefused()) return 'not-kept';
+  if (ends === undefined || isRefused()) return 'not-kept';
   if (listWriters().length >= lockDevicesMax) return 'too-many';
   if (erases || (admins.isOwn && !state.isFounder)) await tellOlderTabs(platform, driver, spaceId, adminNote);
   else if (replica.gate === undefined) await tellOlderTabs(platform, driver, spaceId);
-  // Memory may have dropped the log during that wait.
-  if (replica.past() === 'reading' && !(await readLog())) return 'not-kept';
+  // Memory may have dropped what came during that wait.
+  if (replica.history !== undefined) ends = await readEnds();
   if (hasMoved()) return 'moving';
+  if (ends === undefined) return 'not-kept';
   // A device may have joined while the person chose, or just now.
   const writers = listWriters();
   if (writers.length >= lockDevicesMax) return 'too-many';
-  const gone = writersIn(replica)
+  const gone = allWriters()
     .map(({ deviceKey }) => deviceOf(deviceKey))
     .filter(id => id !== replica.deviceId && !stay.includes(id));
   if (leave && gone.some(id => !leave.includes(id))) return 'new-device';

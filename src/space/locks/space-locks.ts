@@ -7,7 +7,6 @@ import { toBase64Url, toHex } from '../../base/bytes.ts';
 import { isReplaced, type Keyring } from '../../base/keyring.ts';
 import { encodeLinkFragment } from '../../base/space-keys.ts';
 import type { EarlierKey } from '../../mailbox/handover.ts';
-import { readWholeLog } from '../backup/whole-log.ts';
 import type { ReplicaDriver, Shown } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { accessOf, idsOf, rootOf } from '../../sync/locks/access.ts';
@@ -38,7 +37,7 @@ import {
 } from '../../sync/locks/succession.ts';
 import type { Platform } from '../runtime/platform.ts';
 import { until } from '../until.ts';
-import { candidatesIn } from './candidates.ts';
+import { readCandidates } from './candidates.ts';
 import { deviceOf, lockStateOf } from './lock-state.ts';
 import type { Candidate, Locks, LockState, NewLock } from './locks.ts';
 import { OldRooms, type EnterOldRoom } from './old-rooms.ts';
@@ -202,10 +201,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
 
   async candidates(): Promise<Candidate[]> {
     await this.#host.catchUp?.();
-    const { driver } = this.#host;
-    // Another admin's lock may replace the replica meanwhile.
-    await readWholeLog(driver, { past: () => driver.replica.past() });
-    return candidatesIn(driver.replica, this.#held.spaceId, this.state.links);
+    return readCandidates(this.#host.driver, this.#held.spaceId, () => this.state.links);
   }
 
   async lock(wanted: NewLock, merged?: Merged, erases = false): ReturnType<Locks['lock']> {

@@ -3,11 +3,9 @@ import type { Request } from '../../mailbox/messages.ts';
 import type { MailboxPorts, Reply, Steps } from '../../mailbox/ports.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { feedBatches } from '../backup/take-backup.ts';
-import { readWholeLog } from '../backup/whole-log.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
 import type { NotesAdapter } from './notes.ts';
-import { readFurther } from '../../replica/history/read-further.ts';
 
 /** The platform's part of a mailbox. */
 export interface MailboxAdapter extends NotesAdapter, Pick<MailboxPorts, 'verify' | 'seal' | 'open'> {
@@ -25,9 +23,8 @@ export function portsOf(
   const { driver, replica, locks, spaceId } = runtime;
   const { device } = runtime.platform;
   const isOpen = (): boolean => driver.replica === replica && !driver.isClosed;
-  /** A fork is delivered only once the whole log is in memory. A short visit must not end before that. */
-  const forksDelivered = () =>
-    until(driver, () => !isOpen() || !replica.isHoldingBack || replica.past() !== 'reading');
+  /** A fork is delivered only once the log before it has been replayed. A short visit must not end before that. */
+  const forksDelivered = () => until(driver, () => !isOpen() || replica.history?.isPreparingFork !== true);
   return {
     ...outside,
     crypto: nobleCrypto,
@@ -42,8 +39,6 @@ export function portsOf(
         },
       };
       if (!isOpen()) return;
-      // They stay in memory, where the exchange compares their signatures.
-      replica.past(replica.delivered.length);
       await feedBatches({ replica, driver: watched, run: effects => driver.run(effects) }, batches);
       await until(watched, () => replica.held.verifyingBytes === 0);
       await forksDelivered();
@@ -56,12 +51,7 @@ export function portsOf(
       return taken;
     },
     packer: () => (replica.history?.isCompacted === true ? replica.history : undefined),
-    readFurther: async () => {
-      const from = readFurther(replica);
-      await until(driver, () => !isOpen() || replica.past(from) !== 'reading');
-      return from > 0 && replica.past(from) === 'here';
-    },
-    readLog: () => readWholeLog(driver, driver.replica).catch(() => undefined),
+    readSome: places => replica.history?.readSome(places) ?? places.map(place => replica.delivered.at(place)),
     hearLocks: async records => (await locks.load()).hear(records),
     isKeyCurrent: async () => {
       await locks.current();

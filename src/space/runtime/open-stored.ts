@@ -60,7 +60,8 @@ async function openAsItIs(
   const resumes = options.replica.snapshots !== false && (!uncleanStop || options.prefersSnapshot === true);
   const { disk } = platform;
   const { snapshot, packs } = stored;
-  const history = packs || snapshot?.state[0] === checkpointVersion ? await disk.loadHistory() : undefined;
+  const history =
+    packs || (snapshot?.state[0] ?? 0) >= checkpointVersion ? await disk.loadHistory() : undefined;
   // Without that code, the log will do.
   const resume = !history && resumes && snapshot ? await disk.loadResume().catch(() => undefined) : undefined;
   const resumed = history

@@ -47,7 +47,7 @@ export interface Device {
 export type Seat = Pick<GroupConfig, 'stored' | 'seat'>;
 
 /** This device's copy of one space, claimed for one replica. */
-export interface Disk extends Pick<Store, 'load' | 'scrub'> {
+export interface Disk extends Pick<Store, 'load' | 'resume' | 'scrub'> {
   /** No two open replicas of a device have the same one. */
   readonly slot: number;
   /** In Node, the device's folder. */

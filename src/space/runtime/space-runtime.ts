@@ -293,39 +293,51 @@ export class SpaceRuntime {
     for (const service of this.#services) service.mustReopen?.(cause);
   }
 
-  /** Edits continue on the old replica while the disk is read. The swap takes one turn. */
   async #replace(request: { readonly reason: ReopenReason }): Promise<void> {
-    const { driver, locks, platform, replica: previous } = this;
-    const moves = request.reason === 'history-erased';
-    if (moves) this.#moving = locks.erasure?.move();
+    if (request.reason === 'history-erased') this.#moving = this.locks.erasure?.move();
     // A newer key may overtake a move, and must not read the disk from before it.
     if (this.#moving) await this.#moving;
+    if (this.#history === undefined || !(await this.#swap(request, 'resume')))
+      await this.#swap(request, 'load');
+  }
+
+  /**
+   * Edits continue on the old replica while the disk is read. The swap takes one turn. False if there is no
+   * checkpoint to resume from.
+   */
+  async #swap(request: { readonly reason: ReopenReason }, how: 'resume' | 'load'): Promise<boolean> {
+    const { driver, locks, platform, replica: previous } = this;
+    const moves = request.reason === 'history-erased';
     const journal: StoreTransaction[] = [];
     driver.journals.add(journal);
     try {
-      const read = await platform.disk.load();
+      const read = await platform.disk[how]();
       const keyring = await platform.disk.readKeyring();
       if (keyring === undefined && request.reason === 'key-changed')
         throw new Error('the device no longer has this space');
       const chunk = keyring && (await platform.load.locks());
-      const open = await openerOf(platform, read, this.#history, journal);
+      const open = await (how === 'resume'
+        ? this.#history?.resumer(platform, read, journal)
+        : openerOf(platform, read, this.#history, journal));
+      if (open === undefined) return false;
       const isSuperseded = (): boolean => this.#reopening !== request;
       const isDue = (): boolean =>
         isSuperseded() || (driver.isAtRest && (request.reason === 'key-changed' || !locks.state.isMoving));
       while (!isDue()) await until(driver, isDue);
-      if (isSuperseded()) return;
+      if (isSuperseded()) return true;
 
       const stored = withJournal(read, journal);
       const credentials = { ...this.#credentials, keyring };
       const config = configOf(platform, this.#options, credentials, chunk);
       const next = open(config, stored, previous.incarnation);
+      if (next === undefined) return false;
       const isRefused =
         moves &&
         next.replicaId !== previous.replicaId &&
         !this.#options.reopensInPlace('key-changed', this.#state);
       if (isRefused || this.#options.accepts?.(next, previous) === false) {
         this.requireReopen();
-        return;
+        return true;
       }
       for (const service of this.#services) service.detach?.();
       this.#config = config;
@@ -337,6 +349,7 @@ export class SpaceRuntime {
       locks.resume();
       this.#connect();
       for (const service of this.#services) service.attach?.(previous, request.reason);
+      return true;
     } finally {
       driver.journals.delete(journal);
     }

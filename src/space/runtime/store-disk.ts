@@ -25,6 +25,7 @@ export function storeDisk(
     loadResume: () => Promise.resolve({ resumeReplica }),
     loadHistory: () => Promise.resolve(new HistoryEngine(store)),
     load: () => store.load(),
+    resume: () => store.resume(),
     scrub: (after, recordsMax) => store.scrub(after, recordsMax),
     commit: async commit => {
       const signature = commit.sign && (await sign(commit.sign.message).catch(() => undefined));

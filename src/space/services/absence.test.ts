@@ -9,6 +9,7 @@ import type { VirtualWorld } from '../../sim/year/world.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { withdrawClaims } from '../files/withdraw-claims.ts';
 import { lateEditsOf } from '../locks/late-edits.ts';
+import { LogReader } from '../reading/log-reader.ts';
 import { dayMs, inClub, keepOnly, visit } from './club.testing.ts';
 
 const sheetId = 'ab'.repeat(16) as DocumentId;
@@ -144,7 +145,7 @@ test(
       await visit(world, bo);
       expect(ana.page.text()).toBe('Milk!');
       const { replica, spaceId, documents } = ana.runtime;
-      const edits = lateEditsOf(replica, spaceId, ana.catalogue.document, idOf(eli));
+      const edits = await lateEditsOf(new LogReader(replica), spaceId, ana.catalogue.document, idOf(eli));
       expect(edits.map(({ removed, added }) => [removed[0], added[0]])).toEqual([
         ['# notes', 'Milk'],
         ['Hall', 'Sofa'],

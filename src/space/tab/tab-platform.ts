@@ -100,6 +100,7 @@ function diskOf({ profiles, slot, record: { spaceId } }: TabStorage, courier: Co
     loadResume: () => import('../../replica/resume-replica.ts'),
     loadHistory: async () => (await import('./tab-history.ts')).tabHistory(spaceId),
     load: () => readSpace(spaceId, 'load'),
+    resume: () => readSpace(spaceId, 'resume'),
     scrub: (after, recordsMax) => courier.scrub(after, recordsMax),
     commit: commit => courier.commit(commit),
     readKeyring: () => profiles.keyring(spaceId),

@@ -4,22 +4,22 @@
  * so the device or the vault may stop anywhere (src/vault/SPEC.md).
  */
 import { concatBytes, equalBytes, toHex } from '../../base/bytes.ts';
-import type { ReplicaId } from '../../base/ids.ts';
 import { vaultFileBytesMax } from '../../base/limits.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
-import { countAhead, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { verifyEd25519 } from '../../net/webrtc/ed25519.ts';
+import type { Replica } from '../../replica/replica.ts';
+import { copyLog, requireMoved } from '../backup/copy-log.ts';
 import { sealBackup } from '../backup/sealed-backup.ts';
-import { requireMoved, readWholeLog, UnreadableLog } from '../backup/whole-log.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { decodeEntry, encodeEntry, markOf, rekeyed, signedPartOf, type Entry } from '../../vault/entry.ts';
 import { keyBytes } from '../../vault/link.ts';
 import type { Listing } from '../../vault/messages.ts';
 import { dropBefore, planOf, receiptAfter, type Holding, type Receipt } from '../../vault/plan.ts';
+import { LogReader, UnreadableLog } from '../reading/log-reader.ts';
 import { fetchFiles, type Take } from './fetch.ts';
 import type { Network, Signer } from './room.ts';
 import { Visit, VisitFailed } from './visit.ts';
-import type { Gate } from '../../replica/locks/gate.ts';
 import { until, type Watched } from '../until.ts';
 
 /** How long the device's own disk may take for an entry. */
@@ -40,16 +40,7 @@ export interface Notes {
 export interface KeptSpace {
   readonly keys: SpaceKeys;
   readonly device: Signer;
-  readonly replica: {
-    readonly clock: ReadonlyVectorClock;
-    readonly durableClock: ReadonlyVectorClock;
-    readonly replicaId: ReplicaId;
-    readonly isBatching: boolean;
-    readonly gate?: Pick<Gate, 'access' | 'olderKeys' | 'isBehind'> | undefined;
-    past(): 'here' | 'reading' | 'damaged' | 'failed';
-    storedBeyond(clock: ReadonlyVectorClock): Iterable<unknown>;
-    batchesBeyond(clock: ReadonlyVectorClock): Iterable<Uint8Array>;
-  };
+  readonly replica: Replica;
   readonly driver: Watched;
   readonly take: Take;
   /** Whether another tab has given the device a new key since this one last looked (LOCK19). */
@@ -258,13 +249,12 @@ async function tidied(visit: Visit): Promise<Listing> {
   return visit.list();
 }
 
-/** The last ten minutes are mostly in memory. Only if they are not, the whole log is read. */
 async function batchesSince(space: KeptSpace, since: ReadonlyVectorClock) {
-  const { replica } = space;
-  const now = () => ({ own: holdingOf(space), batches: [...replica.batchesBeyond(since)] });
-  if ([...replica.storedBeyond(since)].length === countAhead(holdingOf(space).clock, since)) return now();
-  await readWholeLog(space.driver, replica);
+  const own = holdingOf(space);
+  const { backup } = await copyLog(space, since);
+  const { log } = new LogReader(space.replica);
   // A file with holes must not take the place of one without.
-  if (replica.past() === 'damaged') throw new UnreadableLog('a part of the log is damaged');
-  return now();
+  if (space.replica.history?.hasLost(log.firstBeyond(since), Infinity) === true)
+    throw new UnreadableLog('a part of the log is damaged');
+  return { own, batches: backup.batches };
 }

@@ -6,10 +6,11 @@ import type { Text } from '../../../crdt/text/text.ts';
 import { clocksOf } from '../../../replica/log/concurrent-batches.ts';
 import type { Replica } from '../../../replica/replica.ts';
 import { pipesIn } from '../../editor/table-cells.ts';
+import { olderInserts } from './older-inserts.ts';
 import { roundsOf, type Char, type Edit } from './weave.ts';
 import { textOpsIn, type Batches } from '../../../replica/documents/text-ops.ts';
 
-export type Log = Pick<Replica, 'delivered' | 'readingOf' | 'past'>;
+export type Log = Replica;
 
 /** A longer run of edited lines is left as it merged. */
 const weaveUnitsMax = 100_000;
@@ -197,7 +198,7 @@ export function weavesOf(text: Text, edits: readonly Edit[], log: Log): Weave[] 
 }
 
 /**
- * Tombstones have no text. This walks back through the log only until it has found theirs, and decodes
+ * Tombstones have no text. This walks back through memory only until it has found theirs, and decodes
  * only the batches that hold some. False if it has to wait for the disk.
  */
 function readDeleted(chars: readonly Char[], log: Log, note: (op: TextOp) => void): boolean {
@@ -207,7 +208,14 @@ function readDeleted(chars: readonly Char[], log: Log, note: (op: TextOp) => voi
     if (!missing.get(char.id.replicaId)?.push(char)) missing.set(char.id.replicaId, [char]);
   for (let place = log.delivered.length - 1; place >= 0 && missing.size > 0; place--) {
     const batch = log.delivered.at(place);
-    if (batch === undefined) return log.past(Math.max(0, 2 * place - log.delivered.length)) !== 'reading';
+    if (batch === undefined) {
+      const inserts = olderInserts(
+        log,
+        [...missing.values()].flat().map(({ id }) => id),
+      );
+      for (const op of inserts ?? []) note(op);
+      return inserts !== undefined;
+    }
     const author = log.readingOf(batch)?.author ?? batch.replicaId;
     const [wanted = [], { body }] = [missing.get(author), batch];
     const isHere = (): boolean =>

@@ -1,0 +1,36 @@
+/** Fetches deleted letters from the disk for the search after a merge, which cannot wait and asks again. */
+import { type OpId, opKey } from '../../../crdt/context.ts';
+import type { TextOp } from '../../../crdt/text/messages.ts';
+import { textOpsIn } from '../../../replica/documents/text-ops.ts';
+import type { Replica } from '../../../replica/replica.ts';
+import { LogReader } from '../../../space/reading/log-reader.ts';
+
+/** By the id of each character that was asked for. Null if the log has no such operation. */
+type Fetched = Map<string, TextOp | null | 'reading'>;
+
+const fetchedBy = new WeakMap<Replica, Fetched>();
+
+/** The operations that inserted these characters. Undefined while they are being read. */
+export function olderInserts(replica: Replica, ids: readonly OpId[]): Iterable<TextOp> | undefined {
+  const fetched: Fetched = fetchedBy.get(replica) ?? new Map<string, never>();
+  fetchedBy.set(replica, fetched);
+  const unasked = ids.filter(id => !fetched.has(opKey(id)));
+  if (unasked.length > 0) fetchInserts(replica, unasked, fetched).catch(console.error);
+  const found = ids.map(id => fetched.get(opKey(id)) ?? null);
+  return found.includes('reading') ? undefined : new Set(found.filter(op => op !== null && op !== 'reading'));
+}
+
+async function fetchInserts(replica: Replica, ids: readonly OpId[], fetched: Fetched): Promise<void> {
+  const left = new Set(ids.map(opKey));
+  for (const key of left) fetched.set(key, 'reading');
+  try {
+    for await (const some of new LogReader(replica).around(ids))
+      for (const op of some.flatMap(({ batch }) => [...textOpsIn(batch, replica).values()].flat()))
+        for (let at = 0; op.type === 'insert' && at < op.text.length; at++) {
+          const key = opKey({ ...op.id, counter: op.id.counter + at });
+          if (left.delete(key)) fetched.set(key, op);
+        }
+  } finally {
+    for (const key of left) fetched.set(key, null);
+  }
+}

@@ -1,0 +1,43 @@
+/**
+ * Prepares a fork in a long log. It renames operations from its place on, so the documents must be rebuilt. The
+ * batches before that place keep their meaning, and are replayed here, a pack at a time. Only the later ones
+ * are needed in memory.
+ */
+import type { Prefix } from '../../replica/history/history.ts';
+import type { Batch } from '../../sync/batch.ts';
+import type { Branch } from '../../sync/branches.ts';
+import { span } from '../../sync/numbers.ts';
+import type { Context } from './context.ts';
+
+const ignore = (): void => undefined;
+
+/** The documents after the first `count` batches. Rejects if one of those is lost. */
+export async function replayPrefix(context: Context, count: number): Promise<Prefix> {
+  const { port, log, unit } = context.state;
+  const documents = port.newDocuments();
+  for (let next = 0; next < count;) {
+    const places = log.slice(span(next, Math.min(count, next + 2 * unit)));
+    const batches = await log.read(places);
+    if (!context.isOpen || batches.length < places.length) throw new Error('the history cannot be read');
+    for (const batch of batches) documents.apply(batch, ignore, ignore, port.log.readingOf(batch));
+    next += places.length;
+  }
+  return { count, documents: documents.save() };
+}
+
+/** The batches before `place` in its log, back to the last edit. They say with which counter a branch begins. */
+export async function readPredecessors({ state: { port, log } }: Context, place: number): Promise<Batch[]> {
+  const found: Batch[] = [];
+  for (
+    let branch: Branch | undefined = port.log.branchAt(place);
+    branch !== undefined;
+    branch = branch.parent
+  )
+    for (let at = branch.places.countBelow(place) - 1; at >= 0; at--) {
+      const [batch] = await log.read([branch.places.at(at) as number]);
+      if (batch === undefined) throw new Error('the history cannot be read');
+      found.push(batch);
+      if (batch.body.type === 'operations') return found;
+    }
+  return found;
+}

@@ -1,0 +1,168 @@
+/**
+ * Reads old batches, by place or as a stream. A batch takes about 600 bytes of memory and a space may have
+ * millions, so nothing here holds more than a few packs, and no caller should collect what it is given (PACK12).
+ */
+import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import { packBatchesMax } from '../../base/limits.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { Text } from '../../crdt/text/text.ts';
+import { longLogBatches } from '../../replica/history/history.ts';
+import type { Replica } from '../../replica/replica.ts';
+import type { BatchLog } from '../../sync/batch-log.ts';
+import { type Batch, decodeBatch } from '../../sync/batch.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { span } from '../../sync/numbers.ts';
+import { countersOf } from '../../sync/spot.ts';
+import { type Watched, until } from '../until.ts';
+
+/** The disk does not give it back. */
+export class UnreadableLog extends Error {
+  override readonly name = 'UnreadableLog';
+}
+
+export interface Placed {
+  /** In the order of delivery. */
+  readonly place: number;
+  readonly batch: Batch;
+}
+
+/** Letters that were deleted together were mostly typed together, so this many batches are read at once. */
+const neighbours = 256;
+
+/** Every read leaves out lost batches, and rejects with `UnreadableLog`. The log behind a snapshot must have been read. */
+export class LogReader {
+  readonly replica: Replica;
+  readonly log: BatchLog;
+  /** By place: the counter after that batch. Binary searches begin with the same probes. */
+  readonly #ends = new Map<number, number | undefined>();
+
+  /** Waits for the log behind a snapshot. */
+  static async open(driver: Watched, replica: Replica): Promise<LogReader> {
+    if (!(await until(driver, () => replica.verification.type !== 'reading'))) throw unreadable();
+    return new LogReader(replica);
+  }
+
+  constructor(replica: Replica) {
+    this.replica = replica;
+    this.log = replica.inspect(({ log }) => log);
+  }
+
+  get #segmentSize(): number {
+    return this.replica.history?.segments.size ?? longLogBatches;
+  }
+
+  /** The batches at these places, some at a time. */
+  async *read(places: readonly number[]): AsyncGenerator<Placed[]> {
+    const { history, delivered } = this.replica;
+    for (let done = 0; done < places.length;) {
+      const some = places.slice(done, done + packBatchesMax);
+      const batches =
+        (await history?.readSome(some).catch((cause: unknown) => Promise.reject(unreadable(cause)))) ??
+        some.map(place => delivered.at(place));
+      done += batches.length;
+      yield batches.flatMap((batch, at) => (batch === undefined ? [] : { place: some[at] as number, batch }));
+    }
+  }
+
+  /** The same for `from <= place < to`. With `documentId`, it skips segments that are known not to change it. */
+  async *stream(from: number, to: number, documentId?: DocumentId): AsyncGenerator<Placed[]> {
+    const segments = this.replica.history?.segments;
+    const size = this.#segmentSize;
+    for (let segment = Math.floor(from / size); segment * size < to; segment++) {
+      if (documentId !== undefined && segments?.changes(segment, documentId) === false) continue;
+      for await (const some of this.read(
+        span(Math.max(from, segment * size), Math.min(to, (segment + 1) * size)),
+      )) {
+        segments?.learn(
+          segment,
+          some.map(({ batch }) => batch),
+        );
+        yield some;
+      }
+    }
+  }
+
+  /** Where the last `count` segments that change a document begin; 0 if no earlier one can. */
+  async startOfLast(count: number, documentId: DocumentId): Promise<number> {
+    const { history, delivered } = this.replica;
+    const size = this.#segmentSize;
+    if (history === undefined || count * size >= delivered.length) return 0;
+    let left = count;
+    for (let segment = Math.floor(delivered.length / size) - 1; segment >= 0; segment--) {
+      const end = (segment + 1) * size;
+      if (left > 0 && history.segments.changes(segment, documentId) === undefined)
+        await this.stream(end - size, end).next();
+      if (history.segments.changes(segment, documentId) !== false && left-- === 0) return end;
+    }
+    return 0;
+  }
+
+  /** The batch with this text operation. Undefined if it is in no batch yet, or from before an erasure. */
+  async batchWith(id: OpId): Promise<Batch | undefined> {
+    const [place] = await this.#placesFrom(id);
+    return place === undefined ? undefined : this.#at(place);
+  }
+
+  /** The batch in which the character at `index` was written. */
+  async authorAt(text: Text, index: number): Promise<Batch | undefined> {
+    const id = index < text.length ? text.relativePosition(index, 1).id : null;
+    return id === null ? undefined : this.batchWith(id);
+  }
+
+  /** Batches among which are those with these text operations, unless history was erased since. */
+  async *around(ids: readonly OpId[]): AsyncGenerator<Placed[]> {
+    const readTo = new Map<ReplicaId, number>();
+    for (const id of ids.toSorted((a, b) => a.counter - b.counter)) {
+      if (id.counter < (readTo.get(id.replicaId) ?? 0)) continue;
+      for await (const some of this.read(await this.#placesFrom(id))) {
+        readTo.set(id.replicaId, Math.max(0, ...some.map(({ batch }) => counterEndOf(batch) ?? 0)));
+        yield some;
+      }
+    }
+  }
+
+  /** The places of the batch with this operation, and of the next ones in its log. */
+  async #placesFrom({ replicaId, counter }: OpId): Promise<number[]> {
+    const { places, tail } = this.log.branchNamed(replicaId) ?? {};
+    if (places === undefined || counter >= (tail?.nextCounter ?? 0)) return [];
+    let low = 0;
+    let high = places.length;
+    let found = high;
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      let probe = middle - 1;
+      let end: number | undefined;
+      // Records have no counters.
+      while (end === undefined && ++probe < high) end = await this.#counterEndAt(places.at(probe) as number);
+      if (end !== undefined && end <= counter) low = probe + 1;
+      else high = middle;
+      if (end !== undefined && end > counter) found = probe;
+    }
+    return span(found, found + Math.min(neighbours, this.#segmentSize)).flatMap(at => places.at(at) ?? []);
+  }
+
+  async #counterEndAt(place: number): Promise<number | undefined> {
+    if (!this.#ends.has(place)) this.#ends.set(place, counterEndOf(await this.#at(place)));
+    return this.#ends.get(place);
+  }
+
+  async #at(place: number): Promise<Batch | undefined> {
+    for await (const [first] of this.read([place])) return first?.batch;
+    return undefined;
+  }
+}
+
+/** A copy to keep. The batch itself holds on to the buffer of its whole pack. */
+export function detached(batch: Batch): Batch {
+  const copy = batch.pack && decodeBatch(nobleCrypto, batch.bytes.slice());
+  return copy?.ok === true ? copy.value : batch;
+}
+
+const counterEndOf = (batch: Batch | undefined): number | undefined =>
+  batch?.body.type === 'operations' ? batch.body.firstCounter + countersOf(batch) : undefined;
+
+const unreadable = (cause?: unknown): UnreadableLog =>
+  new UnreadableLog(
+    'the history could not be read: the disk has failed, or the space was closed or got a new link',
+    { cause },
+  );

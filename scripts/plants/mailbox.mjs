@@ -1,5 +1,6 @@
 /** Bugs to plant in the exchange with a mailbox (docs/adr/0010). */
 const EXCHANGE = 'src/mailbox/exchange.ts';
+const INVENTORY = 'src/mailbox/inventory.ts';
 const plant = (name, fromSeed, says, file, ...edits) => ({
   name,
   area: 'mailbox',
@@ -18,11 +19,11 @@ export const mailboxPlants = [
     "device: isVouched ? toHex(deviceKey) : ''",
     'device: toHex(deviceKey)',
   ]),
-  plant('loss-not-noticed', 0, 'a device believes in parts that the host no longer lists', EXCHANGE, [
-    'this.#parts = parts;',
-    'this.#parts = parts = [...new Map([...this.#parts, ...parts].map(part => [part.id, part])).values()];',
+  plant('loss-not-noticed', 0, 'a device believes in parts that the host no longer lists', INVENTORY, [
+    'this.parts = parts;',
+    'this.parts = parts = [...new Map([...this.parts, ...parts].map(part => [part.id, part])).values()];',
   ]),
-  plant('notes-believed', 10, 'a part is not fetched again after the disk has lost its batches', EXCHANGE, [
+  plant('notes-believed', 10, 'a part is not fetched again after the disk has lost its batches', INVENTORY, [
     'runs.every(run => isLogged(log, run))',
     'runs.length >= 0',
   ]),

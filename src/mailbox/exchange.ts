@@ -4,93 +4,71 @@
  *
  * The obvious way is to remember a clock of what was uploaded. But the host may lose any part, and
  * anybody with the link may upload a part that claims anything. So the device works out what the
- * mailbox holds from the host's latest list and from batches that it has verified itself.
+ * mailbox holds from the host's latest list and from batches that it has verified itself, or
+ * that a writer lists and the log has (inventory.ts).
  */
-import { equalBytes, fromHex, toHex } from '../base/bytes.ts';
+import { equalBytes, toHex } from '../base/bytes.ts';
 import type { BatchId } from '../base/ids.ts';
-import { mailboxPartsMax, packBatchesMax } from '../base/limits.ts';
+import { mailboxPartsMax } from '../base/limits.ts';
 import { covers, type ReadonlyVectorClock } from '../clocks/vector-clock.ts';
-import type { BatchLog } from '../sync/batch-log.ts';
 import { decodeBatch, isPack, isSigned, signedMessage, type Batch } from '../sync/batch.ts';
-import { inCausalOrder, runsOf, Coverage, type Run, countIn, isLogged } from './coverage.ts';
+import { Archive } from './archive.ts';
+import { inCausalOrder, runsOf, countIn, joinRuns } from './coverage.ts';
+import { Inventory, type Unsettled } from './inventory.ts';
 import type { MailboxKeys } from './keys.ts';
+import { type Summary, decodeListing } from './listing.ts';
 import { partIdOf, type Part } from './messages.ts';
 import { failureOf, isFull, openPart, putPart, type Content, contentOf, runsOfAll } from './parts.ts';
 import { wait, type Log, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
-import type { Item } from '../sync/packs/items.ts';
 import { rangesOf } from '../sync/packs/key.ts';
+import { Uploader, partBytesTarget } from './uploader.ts';
 
-/** The verified batches of a part, and the device that vouches for it. */
-export interface Summary {
-  readonly device: string;
-  readonly runs: readonly Run[];
-}
-
-/** A part of which some batches are not in the log. */
-interface Unsettled {
-  readonly batches: readonly Batch[];
-  /** `runs`: what the pack has proved to hold of the log. */
-  readonly packs: { readonly bytes: Uint8Array; runs: readonly Run[]; isSettled: boolean }[];
-  /** How often the replica has refused all that it could have taken. */
-  refusals: number;
-}
-
-/** A slow line uploads this much within the server's time for a request. */
-const partBytesTarget = 256 * 1024;
 /** A device merges its small parts when it has this many. */
 export const compactAtParts = 16;
 const refusalsMax = 3;
 /** Merging reads a part's batches, and older ones than this are not in memory. */
 const mergedBatchesMax = 1024;
-/** A batch outside a pack has more bytes than this. */
-const plainBytesMin = 128;
 
 export class Exchange {
   readonly #ports: MailboxPorts;
   readonly #log: Log;
-  readonly #batchLog: BatchLog;
   readonly #keys: MailboxKeys;
-  readonly #device: string;
-  #parts: readonly Part[] = [];
-  readonly #summaries: Map<string, Summary>;
-  readonly #unsettled = new Map<string, Unsettled>();
+  readonly #inventory: Inventory;
+  readonly #uploader: Uploader;
+  readonly archive: Archive;
   /** By part: what a device had when the mailbox refused its upload for lack of room (MAIL13). */
   readonly #overflows = new Map<string, { readonly device: string; readonly clock: ReadonlyVectorClock }>();
-  /** Our parts that packing would not shrink. */
-  readonly #dense = new Set<string>();
-  #covered = 0;
 
   /** `noted`: the `summaries` of an earlier exchange. The log must have been read from its disk. */
   constructor(ports: MailboxPorts, log: Log, keys: MailboxKeys, noted: Iterable<[string, Summary]> = []) {
     this.#ports = ports;
     this.#log = log;
-    this.#batchLog = log.inspect(parts => parts.log);
     this.#keys = keys;
-    this.#device = toHex(ports.deviceKey);
-    // The disk may have lost what was taken, or another tab took it.
-    this.#summaries = new Map([...noted].filter(([, { runs }]) => runs.every(run => isLogged(log, run))));
+    this.#inventory = new Inventory(log, toHex(ports.deviceKey), noted);
+    this.#uploader = new Uploader(ports, keys, this.#inventory);
+    this.archive = new Archive(ports, log, keys, this.#inventory, this.#uploader);
   }
 
   /** As the host last listed them, with our uploads since. */
   get parts(): readonly Part[] {
-    return this.#parts;
+    return this.#inventory.parts;
   }
   /** How many of the log's batches the mailbox holds. */
   get covered(): number {
-    return this.#covered;
+    return this.#inventory.covered;
   }
   /** A writer has changes that did not fit, and they have not come in another way. */
   get isIncomplete(): boolean {
     return [...this.#overflows.values()].some(
-      ({ device, clock }) => this.#isWriter(device) && this.#log.lacks(clock) > 0,
+      ({ device, clock }) => this.#inventory.isWriter(device) && this.#log.lacks(clock) > 0,
     );
   }
-  /** The parts that need not be fetched again. Locks are read anew each time. */
+  /** The parts that need not be fetched again. Locks and listings are read anew each time. */
   get summaries(): [string, Summary][] {
-    return this.#parts.flatMap(({ id, isLock }): [string, Summary][] => {
-      const summary = this.#summaries.get(id);
-      return summary === undefined || isLock || this.#unsettled.has(id) ? [] : [[id, summary]];
-    });
+    const inventory = this.#inventory;
+    return this.parts
+      .filter(part => inventory.isSettled(part))
+      .map(({ id }) => [id, inventory.summaries.get(id) as Summary]);
   }
 
   // ── Fetching ──────────────────────────────────────────────────────────────────────────────────────────────
@@ -99,52 +77,62 @@ export class Exchange {
     const { token } = this.#keys;
     /** Their bytes did not match their ids. The next fetch asks for them again. */
     const damaged = new Set<string>();
+    const inventory = this.#inventory;
+    const isUnread = ({ id }: Part): boolean => !inventory.summaries.has(id) && !damaged.has(id);
+    // Where most parts may be needless, the first request is for the list alone.
+    let wantsBytes = inventory.summaries.size > 0 && this.#ports.history?.() === undefined;
+    let known = [...inventory.summaries.keys()];
     for (let page = 0; page < mailboxPartsMax; page++) {
-      const known = [...this.#summaries.keys(), ...damaged];
-      const reply = yield* wait(
-        this.#ports.request({ type: 'fetch', token, isVisit, wantsBytes: true, known }),
-      );
+      const reply = yield* wait(this.#ports.request({ type: 'fetch', token, isVisit, wantsBytes, known }));
       if (reply.type !== 'parts') return failureOf(reply);
-      this.#listed(reply.parts.map(({ bytes: _, ...part }) => part));
-      const isUnread = ({ id }: Part): boolean => !this.#summaries.has(id) && !damaged.has(id);
-      let isProgress = false;
+      inventory.setParts(reply.parts.map(({ bytes: _, ...part }) => part));
+      for (const id of this.#overflows.keys()) if (!inventory.summaries.has(id)) this.#overflows.delete(id);
+      let isProgress = !wantsBytes;
       for (const { bytes, ...part } of reply.parts) {
         if (bytes === undefined || !isUnread(part)) continue;
         isProgress = true;
         if (partIdOf(this.#ports.crypto, part.owner, bytes) === part.id) yield* this.#read(part, bytes);
         else damaged.add(part.id);
       }
-      const hasLocks = this.#parts.some(({ isLock }) => isLock);
-      if (hasLocks && !(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
-      for (let hasMore = true; hasMore;) hasMore = yield* this.#settle();
-      if (!isProgress || !this.#parts.some(isUnread)) break;
+      const locks = this.parts.filter(({ isLock }) => isLock);
+      if (locks.length > 0 && !(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
+      for (let hasMore = wantsBytes || !this.parts.some(isUnread); hasMore;) hasMore = yield* this.#settle();
+      inventory.believeListings();
+      const unread = this.parts.filter(isUnread);
+      // What was asked for may have been replaced meanwhile, so the rest is tried too.
+      const next = new Set(isProgress ? inventory.firstOf(unread) : unread);
+      if (unread.length === 0 || (!isProgress && !unread.some(({ id }) => known.includes(id)))) break;
+      known = this.parts.flatMap(part => (next.has(part) ? [] : part.id));
+      wantsBytes = true;
     }
-    this.#count();
+    inventory.count();
     return undefined;
-  }
-
-  #listed(parts: readonly Part[]): void {
-    this.#parts = parts;
-    const listed = new Set(parts.map(({ id }) => id));
-    for (const byId of [this.#summaries, this.#unsettled, this.#overflows])
-      for (const id of byId.keys()) if (!listed.has(id)) byId.delete(id);
-    this.#count();
   }
 
   *#read({ id, owner, isLock }: Part, bytes: Uint8Array): Steps<void> {
     const { device, batches, clock } = yield* openPart(this.#ports, this.#keys, owner, bytes);
+    const listing = decodeListing(batches[0] ?? new Uint8Array());
     if (isLock && batches.length === 0 && clock !== undefined) this.#overflows.set(id, { device, clock });
     else if (isLock) yield* wait(this.#ports.hearLocks(batches));
+    else if (listing.ok) this.#inventory.listings.set(id, listing.value);
     else {
       const decoded = batches.map(batch => decodeBatch(this.#ports.crypto, batch));
       const packs = batches.filter(isPack).map(pack => ({ bytes: pack, runs: [], isSettled: false }));
-      this.#unsettled.set(id, {
+      this.#inventory.unsettled.set(id, {
         packs,
         batches: decoded.flatMap(one => (one.ok ? one.value : [])),
         refusals: 0,
       });
     }
-    this.#summaries.set(id, { device, runs: [] });
+    // A batch that is too large for a pack stands alone among them.
+    const isPacked =
+      batches.some(isPack) ||
+      this.#inventory.writersListings().some(({ summaries }) => summaries.get(id)?.kind === 'packs');
+    this.#inventory.summaries.set(id, {
+      device,
+      runs: [],
+      kind: listing.ok ? 'listing' : isPacked ? 'packs' : 'singles',
+    });
   }
 
   /**
@@ -153,7 +141,7 @@ export class Exchange {
    */
   *#settle(): Steps<boolean> {
     const log = this.#log;
-    const open = [...this.#unsettled].filter(([, { refusals }]) => refusals < refusalsMax);
+    const open = [...this.#inventory.unsettled].filter(([, { refusals }]) => refusals < refusalsMax);
     if (open.length === 0) return false;
     const before = log.delivered.length;
     const packs = open.flatMap(([, part]) => part.packs.filter(({ isSettled }) => !isSettled));
@@ -178,15 +166,17 @@ export class Exchange {
     );
     if (offered.size > 0) yield* wait(this.#ports.take([...offered].map(({ bytes }) => bytes)));
     for (const [id, part] of open) {
-      const places = part.batches.flatMap(batch => this.#batchLog.delivered.placeOf(batch.id, batch) ?? []);
+      const places = part.batches.flatMap(
+        batch => this.#inventory.batchLog.delivered.placeOf(batch.id, batch) ?? [],
+      );
       const ours = new Map((yield* this.#readAll(places)).map(batch => [batch.id, batch]));
       const genuine: Batch[] = [];
       for (const batch of part.batches) if (yield* this.#isGenuine(batch, ours)) genuine.push(batch);
-      const runs = [...runsOf(genuine), ...part.packs.flatMap(pack => pack.runs)];
-      this.#summaries.set(id, { device: this.#summaries.get(id)?.device ?? '', runs });
+      const runs = joinRuns([...runsOf(genuine), ...part.packs.flatMap(pack => pack.runs)]);
+      this.#inventory.summaries.set(id, { device: '', ...this.#inventory.summaries.get(id), runs });
       const isOffered = (batch: Batch): boolean => offered.has(batch);
       if (part.packs.every(pack => pack.isSettled) && part.batches.every(batch => log.has(batch.id, batch)))
-        this.#unsettled.delete(id);
+        this.#inventory.unsettled.delete(id);
       else if (part.batches.some(isOffered) && !genuine.some(isOffered)) part.refusals++;
     }
     return packs.length > 0 && log.delivered.length > before;
@@ -212,54 +202,36 @@ export class Exchange {
 
   /** Uploads what the disk has and the mailbox lacked at the last fetch; with `upTo`, nothing later than that. */
   *upload(upTo?: ReadonlyVectorClock): Steps<MailboxFailure | undefined> {
-    const { owner } = yield* wait(this.#ports.uploadKey(this.#keys.name));
-    const lacking = this.#coverageOf(this.#reliableRuns()).gaps(this.#log.durableClock);
-    let failure = yield* this.#putAll(lacking, batches =>
-      this.#itemsOf(upTo ? batches.filter(batch => isWithin(upTo, batch)) : batches),
-    );
+    const uploader = this.#uploader;
+    const lacking = this.#inventory.coverage().gaps(this.#log.durableClock);
+    const chosen = (batches: Batch[]) => (upTo ? batches.filter(batch => isWithin(upTo, batch)) : batches);
+    const packs = lacking.length >= (this.#ports.history?.()?.unit ?? Infinity);
+    // Packs also take the single batches that they build on, so that a guest can do without those.
+    let failure = packs
+      ? yield* uploader.putAll(
+          this.archive.unpacked(),
+          batches => uploader.itemsOf(chosen(batches), true),
+          'packs',
+        )
+      : yield* uploader.putAll(lacking, batches => uploader.itemsOf(chosen(batches)));
     // A first part reserves the room for a lock.
-    if (failure === undefined && !this.#parts.some(part => part.owner === owner))
-      failure = yield* this.#put([], []);
-    if (failure !== undefined && isFull(failure)) yield* this.#noteOverflow();
+    if (failure === undefined && (yield* uploader.ownParts()).length === 0)
+      failure = yield* uploader.put([], []);
+    if (failure === undefined && packs && upTo === undefined) yield* this.archive.list();
+    if (failure === undefined || !isFull(failure)) return failure;
+    if (yield* this.archive.makeRoom()) return yield* this.upload(upTo);
+    yield* this.#noteOverflow();
     return failure;
-  }
-
-  /** Reads the batches at `places` a pack at a time, and uploads a part whenever one is full. */
-  *#putAll(
-    places: Uint32Array,
-    itemsOf: (batches: Batch[]) => readonly (Batch | Item)[],
-  ): Steps<MailboxFailure | undefined> {
-    const sentPacks = new Set<string>();
-    let part: Content[] = [];
-    let size = 0;
-    for (let done = 0; done < places.length;) {
-      const read = yield* wait(this.#ports.readSome([...places.subarray(done, done + packBatchesMax)]));
-      done += read.length;
-      for (const item of itemsOf(read.filter(batch => batch !== undefined))) {
-        if (part.length > 0 && size + item.bytes.length > partBytesTarget) {
-          const failure = yield* this.#put(part, []);
-          if (failure !== undefined) return failure;
-          part = [];
-          size = 0;
-          sentPacks.clear();
-        }
-        const { bytes, runs } = contentOf(item);
-        // A stored pack reaches into the next read.
-        const key =
-          'batches' in item && item.batches[0]?.pack?.bytes === bytes ? item.batches[0].pack.key : undefined;
-        const isSent = key !== undefined && sentPacks.has(key);
-        if (key !== undefined) sentPacks.add(key);
-        part.push({ bytes: isSent ? new Uint8Array() : bytes, runs });
-        if (!isSent) size += bytes.length;
-      }
-    }
-    return part.length > 0 ? yield* this.#put(part, []) : undefined;
   }
 
   /** The note is a lock part without batches, since a full mailbox still has room for that. */
   *#noteOverflow(): Steps<void> {
     const clock = new Map(this.#log.durableClock);
-    if ([...this.#overflows.values()].some(note => note.device === this.#device && covers(note.clock, clock)))
+    if (
+      [...this.#overflows.values()].some(
+        note => note.device === this.#inventory.device && covers(note.clock, clock),
+      )
+    )
       return;
     // Another tab may have left a real lock in that place.
     if (!(yield* wait(this.#ports.isKeyCurrent()))) return;
@@ -268,12 +240,11 @@ export class Exchange {
 
   /** Replaces all changes in the mailbox by an empty part. False if that fails, or another device uses it too. */
   *withdraw(): Steps<boolean> {
-    const data = this.#parts.filter(({ isLock }) => !isLock);
+    const data = this.#inventory.parts.filter(({ isLock }) => !isLock);
     if (data.length === 0) return true;
     const { owner } = yield* wait(this.#ports.uploadKey(this.#keys.name));
     if (data.some(part => part.owner !== owner)) return false;
-    const ids = data.map(({ id }) => id);
-    return (yield* this.#put([], ids)) === undefined;
+    return (yield* this.#uploader.put([], data)) === undefined;
   }
 
   /**
@@ -281,62 +252,28 @@ export class Exchange {
    * could each drop a batch because the other has it.
    */
   *compact(): Steps<MailboxFailure | undefined> {
-    const { owner } = yield* wait(this.#ports.uploadKey(this.#keys.name));
-    const summaries = new Map(this.summaries);
-    const failure = yield* this.#repack(
-      this.#parts.filter(part => part.owner === owner && summaries.has(part.id)),
-    );
-    if (failure !== undefined) return failure;
-    const small = this.#parts
-      .filter(part => part.owner === owner && part.size < partBytesTarget / 2 && summaries.has(part.id))
-      .filter(({ id }) => this.#batchCountOf(id) < mergedBatchesMax)
+    const inventory = this.#inventory;
+    const own = (yield* this.#uploader.ownParts())
+      .filter(part => inventory.isSettled(part) && part.size < partBytesTarget / 2)
+      .filter(part => countIn(inventory.runsOf(part)) < mergedBatchesMax)
       .sort((a, b) => a.size - b.size);
-    if (small.length < compactAtParts) return undefined;
-    let left = partBytesTarget;
-    const merged = small.filter(({ size }) => (left -= size) >= 0).map(({ id }) => id);
-    const items = yield* this.#contentsOf(merged);
-    return items && sizeOf(items) <= 2 * partBytesTarget ? yield* this.#put(items, merged) : undefined;
-  }
-
-  /** In a compacted space, replaces each of our parts of single batches by one of packs. */
-  *#repack(own: readonly Part[]): Steps<MailboxFailure | undefined> {
-    for (const { id, size } of this.#ports.packer?.() ? own : []) {
-      const count = this.#batchCountOf(id);
-      if (count < 4 * compactAtParts || size < count * plainBytesMin || this.#dense.has(id)) continue;
-      const items = yield* this.#contentsOf([id]);
-      if (items === undefined || 2 * sizeOf(items) > size) this.#dense.add(id);
-      else {
-        const failure = yield* this.#put(items, [id]);
-        if (failure !== undefined) return failure;
-      }
+    for (const kind of ['singles', 'packs'] as const) {
+      const small = own.filter(part => inventory.kindOf(part) === kind);
+      if (small.length < compactAtParts) continue;
+      let left = partBytesTarget;
+      const merged = small.filter(({ size }) => (left -= size) >= 0);
+      const places = inventory.coverage(merged).places();
+      const isStored = (places.at(-1) ?? -1) < inventory.batchLog.firstBeyond(this.#log.durableClock);
+      const contents = this.#uploader
+        .itemsOf(yield* this.#readAll([...places]), kind === 'packs')
+        .map(contentOf);
+      if (
+        isStored &&
+        countIn(runsOfAll(contents)) === places.length &&
+        sizeOf(contents) <= 2 * partBytesTarget
+      )
+        return yield* this.#uploader.put(contents, merged, kind === 'packs' ? kind : undefined);
     }
-    return undefined;
-  }
-
-  #batchCountOf(partId: string): number {
-    return countIn(this.#summaries.get(partId)?.runs ?? []);
-  }
-
-  /** All that these parts hold, from the log. Undefined if some of it cannot be had. */
-  *#contentsOf(partIds: readonly string[]): Steps<Content[] | undefined> {
-    const places = this.#coverageOf(partIds.flatMap(id => this.#summaries.get(id)?.runs ?? [])).places();
-    if ((places.at(-1) ?? -1) >= this.#batchLog.firstBeyond(this.#log.durableClock)) return undefined;
-    const contents = this.#itemsOf(yield* this.#readAll([...places])).map(contentOf);
-    return countIn(runsOfAll(contents)) === places.length ? contents : undefined;
-  }
-  /** Until the space is compacted, a batch waits for its signature. */
-  #itemsOf(batches: readonly Batch[]): (Batch | Item)[] {
-    return this.#ports.packer?.()?.itemsOf(batches) ?? batches.filter(isSigned);
-  }
-
-  /** The batches are chosen before the key is checked, so none is from after a lock. */
-  *#put(batches: readonly Content[], replaces: readonly string[]): Steps<MailboxFailure | undefined> {
-    if (!(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
-    const seenLocks = this.#parts.flatMap(({ id, isLock }) => (isLock && this.#summaries.has(id) ? id : []));
-    const part = yield* putPart(this.#ports, this.#keys, batches, { isLock: false, replaces, seenLocks });
-    if (typeof part === 'string') return part;
-    this.#summaries.set(part.id, { device: this.#device, runs: runsOfAll(batches) });
-    this.#listed([...this.#parts.filter(({ id }) => !replaces.includes(id)), part]);
     return undefined;
   }
 
@@ -352,25 +289,9 @@ export class Exchange {
 
   /** Whether it holds all batches that `clock` counts. After a fork, it must hold the whole log. */
   holds(clock: ReadonlyVectorClock): boolean {
-    if (this.#batchLog.forked.size > 0) return this.#covered === this.#log.delivered.length;
-    return this.#coverageOf(this.#reliableRuns()).covers(clock);
-  }
-
-  /** An owner can withdraw its parts, so only those of writers are relied on. */
-  #reliableRuns(): Run[] {
-    return this.#parts.flatMap(({ id }) => {
-      const summary = this.#summaries.get(id);
-      return summary !== undefined && this.#isWriter(summary.device) ? summary.runs : [];
-    });
-  }
-  #isWriter(device: string): boolean {
-    return device === this.#device || (device !== '' && this.#log.gate?.mayWrite(fromHex(device)) !== false);
-  }
-  #count(): void {
-    this.#covered = this.#coverageOf(this.#reliableRuns()).count;
-  }
-  #coverageOf(runs: readonly Run[]): Coverage {
-    return new Coverage(this.#batchLog, runs);
+    if (this.#inventory.batchLog.forked.size > 0)
+      return this.#inventory.covered === this.#log.delivered.length;
+    return this.#inventory.coverage().covers(clock);
   }
 }
 

@@ -29,12 +29,12 @@ export const contentOf = (item: Batch | Item): Content => ({
 export const runsOfAll = (contents: readonly Content[]): Run[] =>
   joinRuns(contents.flatMap(({ runs }) => runs));
 
-/** Returns the part once the host has it. `clock`: only for an overflow note. */
+/** Returns the part once the host has it, padded to a multiple of `sizeUnit`. `clock`: only for an overflow note. */
 export function* putPart(
   ports: MailboxPorts,
   keys: MailboxKeys,
   items: readonly (Batch | Content)[],
-  terms: Pick<Put, 'isLock' | 'replaces' | 'seenLocks'>,
+  { sizeUnit = 1, ...terms }: Pick<Put, 'isLock' | 'replaces' | 'seenLocks'> & { readonly sizeUnit?: number },
   clock?: ReadonlyVectorClock,
 ): Steps<Part | MailboxFailure> {
   const { crypto, spaceId, deviceKey } = ports;
@@ -46,10 +46,18 @@ export function* putPart(
     clock: clock ?? new Map(runs.map(({ replicaId, to }) => [replicaId, to])),
     batches: items.map(({ bytes }) => bytes).filter(({ length }) => length > 0),
   };
+  let sealed = yield* wait(ports.seal(keys.sealing, backup));
+  // Padding has a length of its own, and may begin another chunk.
+  for (let padding = 0; (voucherBytes + sealed.length) % sizeUnit > 0;) {
+    padding += sizeUnit - ((voucherBytes + sealed.length) % sizeUnit);
+    sealed = yield* wait(
+      ports.seal(keys.sealing, { ...backup, batches: [...backup.batches, new Uint8Array(padding)] }),
+    );
+  }
   const bytes = concatBytes(
     maskDeviceKey(crypto, keys, owner, deviceKey),
     yield* wait(ports.signAsDevice(vouchedMessage(crypto, keys, owner))),
-    yield* wait(ports.seal(keys.sealing, backup)),
+    sealed,
   );
   return yield* putBytes(ports, keys, bytes, terms);
 }
@@ -92,4 +100,26 @@ export function* openPart(
   const [message, signature] = [vouchedMessage(crypto, keys, owner), bytes.subarray(32, voucherBytes)];
   const isVouched = !isWeakKey(deviceKey) && (yield* wait(ports.verify(deviceKey, message, signature)));
   return { device: isVouched ? toHex(deviceKey) : '', batches: backup.batches, clock: backup.clock };
+}
+
+/** By part id: the items of those of `wanted` that the host gives. `listed`: all parts of the mailbox. */
+export function* fetchParts(
+  ports: MailboxPorts,
+  keys: MailboxKeys,
+  listed: readonly Part[],
+  wanted: readonly Part[],
+): Steps<Map<string, readonly Uint8Array[]>> {
+  const found = new Map<string, readonly Uint8Array[]>();
+  const left = new Set(wanted.map(({ id }) => id));
+  for (let before = Infinity; left.size > 0 && left.size < before;) {
+    before = left.size;
+    const known = listed.flatMap(({ id }) => (left.has(id) ? [] : id));
+    const reply = yield* wait(
+      ports.request({ type: 'fetch', token: keys.token, isVisit: false, wantsBytes: true, known }),
+    );
+    for (const { id, owner, bytes } of reply.type === 'parts' ? reply.parts : [])
+      if (bytes !== undefined && left.delete(id))
+        found.set(id, (yield* openPart(ports, keys, owner, bytes)).batches);
+  }
+  return found;
 }

@@ -48,6 +48,14 @@ export interface Log {
   inspect<Value>(read: (parts: { readonly log: BatchLog }) => Value): Value;
 }
 
+/** What it reads of the replica's `History`. */
+interface LongLog {
+  readonly unit: number;
+  readonly isCompacted: boolean;
+  readonly summary: { readonly clock: ReadonlyVectorClock };
+  itemsOf(batches: readonly Batch[], packs?: boolean): Item[];
+}
+
 /** An Ed25519 key of this device for one mailbox alone. */
 export interface UploadKey {
   /** The public half, in hex. */
@@ -71,8 +79,8 @@ export interface MailboxPorts {
   take(batches: readonly Uint8Array[]): Later<unknown>;
   /** The same for one pack. Undefined if the replica refuses it. */
   takePack?(bytes: Uint8Array): Later<TakenPack | undefined>;
-  /** Undefined until the space is compacted: so long, versions without packs can read the mailbox. */
-  packer?(): { itemsOf(batches: readonly Batch[]): Item[] } | undefined;
+  /** Undefined while the log is short. */
+  history?(): LongLog | undefined;
   /** As `History.readSome`. */
   readSome(places: readonly number[]): Later<(Batch | undefined)[]>;
   /** Untrusted bytes that claim to be locks. */

@@ -66,6 +66,9 @@ export const storageWords = {
   compactOffer: (bytes: number): string =>
     `Compacting saves about ${bytesOf(bytes)} on every device. All history stays. Anyone on an older version of Peerloom will have to update, and you can’t undo it.`,
   compact: 'Compact this space',
+  longHistory: 'This space has a long history.',
+  keepAsItIs: 'Keep as it is',
+  compactNow: 'Compact',
   compacted: 'Compacted. The other devices follow when they next sync.',
   backUp: 'Back up this space',
   writing: 'Writing the file',

@@ -12,6 +12,7 @@ import type { SealedCopy, StorageReading, OnProgress } from '../session/storage-
 import { base } from '../../ui/base.styles.ts';
 import { nameOf } from '../../ui/names.ts';
 import { lostSentences } from '../status/notice-words.ts';
+import { isWorthOffering } from './compaction-offer.ts';
 import { dayOf, spaceNameOf } from './space-name.ts';
 import { storageWords as words, takenSentence } from './words.ts';
 import { styles } from './ws-storage.styles.ts';
@@ -23,8 +24,6 @@ import { errorMessage } from '../../base/errors.ts';
  */
 const isSafari = (): boolean =>
   navigator.vendor.startsWith('Apple') && !matchMedia('(display-mode: standalone)').matches;
-
-const compactionOfferedBytes = 2_000_000;
 
 type NameOf = (space: string, day: string) => string;
 
@@ -174,7 +173,7 @@ export class WsStorage extends LitElement {
 
   #compaction(session: SpaceSession): TemplateResult | typeof nothing {
     const compaction = session.storage.compaction?.();
-    if (compaction?.mayCompact !== true || compaction.signatureBytes < compactionOfferedBytes) return nothing;
+    if (!isWorthOffering(compaction)) return nothing;
     const compact = () => void this.#do(() => compaction.compact().then(() => words.compacted));
     return html`<p>${words.compactOffer(compaction.signatureBytes)}</p>
       <div class="actions">

@@ -39,8 +39,15 @@ export interface DiskSummary {
   tree(): MerkleTree | undefined;
 }
 
+/** Resolves with the signatures of a run of one log, unchecked and in one piece. */
+export type SignatureSource = (run: readonly Batch[]) => Promise<Uint8Array | undefined>;
+
 export interface History {
   readonly summary: DiskSummary;
+  /** `longLogBatches`, or less in a simulation. */
+  readonly unit: number;
+  /** Asked for inner signatures that no peer has given. */
+  signatureSource: SignatureSource | undefined;
   /** The stored batches that are no edits. They stay in memory. */
   readonly records: readonly Batch[];
   readonly isCompacted: boolean;

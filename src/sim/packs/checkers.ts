@@ -1,6 +1,8 @@
 /** What the screens promise about a long history, whatever has happened to disks and links. */
 import { copyLog } from '../../space/backup/copy-log.ts';
 import { feedBatches } from '../../space/backup/take-backup.ts';
+import { decodeBatch, isPack } from '../../sync/batch.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
 import { must } from '../checker.ts';
 import { VirtualDevice } from '../year/device.ts';
 import { itemsInMailboxes } from '../year/erasures.ts';
@@ -53,8 +55,12 @@ export async function checkDisk({ name, device, runtime: { replica } }: Tab, led
   );
 }
 
-export function checkMailboxes(world: VirtualWorld, { isCompacted }: Ledger): void {
-  checkItems(itemsInMailboxes(world), isCompacted, 'a mailbox');
+export function checkMailboxes(world: VirtualWorld): void {
+  checkItems(
+    itemsInMailboxes(world).filter(item => isPack(item) || decodeBatch(nobleCrypto, item).ok),
+    true,
+    'a mailbox',
+  );
 }
 
 /** A backup that does not say that it is incomplete gives an empty device all that the tab has stored. */

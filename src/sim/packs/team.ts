@@ -69,7 +69,7 @@ export class Team {
 
   #check(): void {
     this.#ledger.check(this.tabs);
-    checkMailboxes(this.#world, this.#ledger);
+    checkMailboxes(this.#world);
     for (const tab of this.tabs) {
       must(!tab.runtime.mustReopen, 'a space reopens in place', () => tab.name);
       if (tab.isOpen && !this.#rotted.has(tab.device) && !this.#isElis(tab)) checkSaved(tab, [tab]);

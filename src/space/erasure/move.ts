@@ -1,7 +1,8 @@
 /** Moves a disk to a new generation (ERASE5). Everything here is read from the disk, which tabs share. */
 import { assert } from '../../base/assert.ts';
-import { equalBytes, utf8 } from '../../base/bytes.ts';
+import { equalBytes, utf8, toHex } from '../../base/bytes.ts';
 import { catalogueIdOf, replicaIdOf, type BatchId } from '../../base/ids.ts';
+import { isFounderOf } from '../../base/space-keys.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import type { ErasurePort } from '../../replica/erasure-port.ts';
 import { isBlockKey } from '../../replica/history/batch-index.ts';
@@ -143,6 +144,9 @@ export async function move(runtime: SpaceRuntime, progress: Progress): Promise<R
   if (!hasBase && !gate.owesBase) throw new Error('the disk has no base yet');
 
   const bodies: Body[] = recordsOf(gate, counting);
+  // The base's signer has signed a lock, so its record counts (PACK9).
+  if (!hasBase && wasCompacted(runtime, gate, counting))
+    bodies.push({ type: 'record', kind: recordKinds.compaction, bytes: new Uint8Array() });
   for (const ofDocument of conversion.carried)
     for (const some of inGroups(
       ofDocument,
@@ -199,6 +203,20 @@ export async function move(runtime: SpaceRuntime, progress: Progress): Promise<R
   );
   if (!result.ok) throw new Error(`the disk refuses the move: ${result.reason}`, { cause: result.cause });
   return new Set(disk.all.map(({ id }) => id));
+}
+
+function wasCompacted(
+  { credentials: { secret } }: SpaceRuntime,
+  gate: Gate,
+  counting: readonly Batch[],
+): boolean {
+  return counting.some(({ body, replicaId }) => {
+    const key =
+      body.type === 'record' && body.kind === recordKinds.compaction ? gate.keyOf(replicaId) : undefined;
+    if (key === undefined) return false;
+    const hasLocked = gate.records.some(({ type, signer }) => type === 'lock' && signer === toHex(key));
+    return hasLocked || (secret !== undefined && isFounderOf(nobleCrypto, secret, key));
+  });
 }
 
 /** The locks and the latest names that the new generation lacks. */

@@ -12,7 +12,10 @@ import { joinChanges } from './join-changes.ts';
 /** After the disk has refused or failed. */
 const retryMs = 10_000;
 
-export interface SharedState extends Pick<History, 'isCompacted' | 'isLost' | 'loadIndex'> {
+export interface SharedState extends Pick<
+  History,
+  'isCompacted' | 'isLost' | 'loadIndex' | 'signatureSource'
+> {
   readonly port: HistoryPort;
   readonly log: StoredLog;
   readonly summary: Summary;

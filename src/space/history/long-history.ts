@@ -2,7 +2,12 @@
 import type { DocumentId } from '../../base/ids.ts';
 import { BatchIndex, indexKeyBytes } from '../../replica/history/batch-index.ts';
 import { isRecord } from '../../replica/history/checkpoint.ts';
-import { longLogBatches, type History, type Prefix } from '../../replica/history/history.ts';
+import {
+  longLogBatches,
+  type History,
+  type Prefix,
+  type SignatureSource,
+} from '../../replica/history/history.ts';
 import type { PackDirectory } from '../../replica/history/pack-directory.ts';
 import { Segments } from '../../replica/history/segments.ts';
 import { Summary } from '../../replica/history/summary.ts';
@@ -55,6 +60,7 @@ export class LongHistory implements History {
   readonly unit: number;
   readonly index: BatchIndex;
   readonly segments: Segments;
+  signatureSource: SignatureSource | undefined;
   readonly records: Batch[] = [];
   readonly caches = new Map<DocumentId, Uint8Array>();
   /** Undefined until it has started, which a replica that is only read never does. */
@@ -70,6 +76,7 @@ export class LongHistory implements History {
   /** When it started, or a pack last added to the log, which then had `#length` batches. */
   #busyMs = 0;
   #length = 0;
+  #recordCount = 0;
 
   /** Takes over from a replica that has all its batches in memory, or none yet. */
   constructor(
@@ -107,6 +114,17 @@ export class LongHistory implements History {
     const { delivered } = this.port.log;
     if (isFirst || (delivered.length > this.#length && delivered.at(-1)?.pack)) this.#busyMs = context.nowMs;
     this.#length = delivered.length;
+    const hasNewRecords = this.records.length !== this.#recordCount;
+    this.#recordCount = this.records.length;
+    // At once, since a lock's signer may not stay for long.
+    if (
+      hasNewRecords &&
+      !this.isCompacted &&
+      this.port.config.gate?.isBehind === false &&
+      this.mayCompact &&
+      hasFormerFounderCompacted(context, this.records)
+    )
+      context.run('compacting', () => this.compact().then(() => false));
     // Another tab may have packed before this history began.
     if (isFirst) context.run('listing', () => this.log.refresh().then(() => false));
     if (hasPacks) context.run('unpacking', () => takeNextPack(context));
@@ -147,11 +165,7 @@ export class LongHistory implements History {
     if (log.lost.size + damaged.size > 0) context.run('repairing', () => scrubber.repair(), repairEveryMs);
     if (this.isCompacted) {
       if (packs.size > unsigned.size) context.run('compacting', () => dropSignatures(context));
-    } else if (unsigned.size > 0) {
-      if (this.mayCompact && hasFormerFounderCompacted(context, this.records))
-        context.run('compacting', () => this.compact().then(() => false));
-      else context.run('fetching signatures', () => signatures.fetchNext(), 500);
-    }
+    } else if (unsigned.size > 0) context.run('fetching signatures', () => signatures.fetchNext(), 500);
   }
 
   /** A fork that is set aside, or an earlier version's snapshot that is not yet proven, needs the batches where they are. */

@@ -6,7 +6,7 @@ import { concatBytes } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
 import { batchIdBytes, type BatchId } from '../../base/ids.ts';
 import { packBatchesMax } from '../../base/limits.ts';
-import { signaturesMessage } from '../../replica/history/history.ts';
+import { signaturesMessage, type SignatureSource } from '../../replica/history/history.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import { fillSignature, isSigned, signatureBytes, type Batch } from '../../sync/batch.ts';
 import { signaturesKeyOf } from '../../sync/packs/key.ts';
@@ -31,12 +31,15 @@ interface Request {
 const encodeMessage = ({ last, count }: Request, signatures: Uint8Array = new Uint8Array()): Uint8Array =>
   new Writer().byte(signaturesMessage).id(last).varUint(count).bytes(signatures).finish();
 
+/** A peer, or the mailbox. */
+type Source = Link | SignatureSource;
+
 export class Signatures {
   readonly #context: Context;
   /** A peer asks for one run at a time. */
   readonly requests = new Map<Link, Request>();
-  /** By link, then by pack. */
-  readonly #retries = new WeakMap<Link, Map<string, { readonly atMs: number; readonly afterMs: number }>>();
+  /** By source, then by pack. */
+  readonly #retries = new WeakMap<Source, Map<string, { readonly atMs: number; readonly afterMs: number }>>();
   /**
    * Packs that no peer has completed, for which our own disk is searched too. A tab can store an unsigned pack
    * of what its sibling has stored with signatures, and reads prefer the pack.
@@ -90,14 +93,15 @@ export class Signatures {
     const { port, log, isCompacted } = context.state;
     if (isCompacted || port.inbox.packs.length > 0) return false;
     const links = port.links().filter(link => port.takesPacks(link) && !link.silent);
-    for (const link of links.sort((a, b) => a.clock.behind - b.clock.behind)) {
-      const retries = this.#retries.get(link) ?? new Map<string, { atMs: number; afterMs: number }>();
-      this.#retries.set(link, retries);
+    links.sort((a, b) => a.clock.behind - b.clock.behind);
+    for (const source of [links, context.state.signatureSource ?? []].flat()) {
+      const retries = this.#retries.get(source) ?? new Map<string, { atMs: number; afterMs: number }>();
+      this.#retries.set(source, retries);
       const key = [...log.directory.unsigned].find(
         one => (retries.get(one)?.atMs ?? -Infinity) <= context.nowMs,
       );
       if (key === undefined) continue;
-      if (await this.#complete(key, link)) return true;
+      if (await this.#complete(key, source)) return true;
       const afterMs = Math.min(retryMsMax, 2 * (retries.get(key)?.afterMs ?? retryMs / 2));
       retries.set(key, { atMs: context.nowMs + afterMs, afterMs });
     }
@@ -107,7 +111,7 @@ export class Signatures {
     return this.#complete(key, undefined);
   }
 
-  async #complete(key: string, link: Link | undefined): Promise<boolean> {
+  async #complete(key: string, source: Source | undefined): Promise<boolean> {
     const context = this.#context;
     const { port, log } = context.state;
     await context.idle();
@@ -120,7 +124,7 @@ export class Signatures {
     const isCutOff = (batch: Batch): boolean =>
       port.config.gate !== undefined && !port.log.has(batch.id, batch) && !port.log.isWaiting(batch.id);
     for (const run of runsIn(batches.filter(batch => !isCutOff(batch))))
-      if (!run.every(isSigned) && (link === undefined || !(await this.#fetch(run, link)))) return false;
+      if (!run.every(isSigned) && (source === undefined || !(await this.#fetch(run, source)))) return false;
     await context.commit({
       packs: [
         { key: signaturesKeyOf(key), bytes: concatBytes(...batches.map(({ signature }) => signature)) },
@@ -140,10 +144,8 @@ export class Signatures {
     return true;
   }
 
-  /** Fills in those of the run's signatures that hold. */
-  async #fetch(run: readonly [Batch, ...Batch[]], link: Link): Promise<boolean> {
+  async #ask(run: readonly Batch[], link: Link): Promise<Uint8Array | undefined> {
     const context = this.#context;
-    const { port } = context.state;
     const last = (run.at(-1) as Batch).id;
     this.#asked = { link, last };
     context.send(link, encodeMessage({ last, count: run.length }));
@@ -154,15 +156,23 @@ export class Signatures {
       () => this.#asked?.answer !== undefined,
     );
     const { answer } = this.#asked;
-    const deviceKey = port.devices.keyOf(run[0].replicaId);
     this.#asked = undefined;
+    return answer;
+  }
+
+  /** Fills in those of the run's signatures that hold. */
+  async #fetch(run: readonly [Batch, ...Batch[]], source: Source): Promise<boolean> {
+    const context = this.#context;
+    const { port } = context.state;
+    const answer = await (typeof source === 'function' ? source(run) : this.#ask(run, source));
+    const deviceKey = port.devices.keyOf(run[0].replicaId);
     if (answer?.length !== run.length * signatureBytes || deviceKey === undefined) return false;
     for (let from = 0; from < run.length && context.isOpen; from += verifiedAtOnce) {
       const some = run
         .slice(from, from + verifiedAtOnce)
         .map(({ id, bytes }, at) => ({ id, bytes, signature: signatureAt(answer, from + at) }));
       if ((await Promise.all(some.map(one => context.verify(deviceKey, one)))).includes(false)) {
-        port.refuse('signatures: forged', link.peer);
+        port.refuse('signatures: forged', typeof source === 'function' ? undefined : source.peer);
         return false;
       }
       for (const { bytes, signature } of some) fillSignature(bytes, signature);

@@ -2,7 +2,7 @@
  * What a device stores about a space's mailboxes: its upload keys, and what the parts that it has read
  * hold. Without the notes it fetches everything again, and its earlier parts can no longer be merged.
  */
-import type { Summary } from '../../mailbox/exchange.ts';
+import type { Summary } from '../../mailbox/listing.ts';
 import type { UploadKey } from '../../mailbox/ports.ts';
 
 /** One text, which all tabs of the device share. */

@@ -50,7 +50,7 @@ export function portsOf(
       if (!isOpen()) throw new Error('the replica is closed');
       return taken;
     },
-    packer: () => (replica.history?.isCompacted === true ? replica.history : undefined),
+    history: () => replica.history,
     readSome: places => replica.history?.readSome(places) ?? places.map(place => replica.delivered.at(place)),
     hearLocks: async records => (await locks.load()).hear(records),
     isKeyCurrent: async () => {

@@ -10,6 +10,7 @@ import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { Exchange } from '../../mailbox/exchange.ts';
 import { Handover } from '../../mailbox/handover.ts';
 import { mailboxKeysOf, type MailboxKeys } from '../../mailbox/keys.ts';
+import type { SignatureSource } from '../../replica/history/history.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import type { Mailbox, MailboxFailure, MailboxStatus } from '../mailbox/mailbox.ts';
@@ -32,6 +33,8 @@ const leftToAuthorMs = 6000;
 /** Somebody who never pauses uploads this often. */
 const delayMaxMs = 20_000;
 const pollMs = { on: 15_000, off: 60_000 };
+/** Between two steps of archiving, which keeps them below what a host allows one address. */
+const archiveRestMs = 1500;
 /** After a failure, doubling up to `pollMs.off`. */
 const retryMs = 2000;
 /** How long `sync` waits for the disk: only what is stored may be uploaded. */
@@ -47,6 +50,7 @@ interface Opened {
   readonly handover: Handover;
   readonly files: MailboxFiles;
   readonly ports: MailboxPorts;
+  readonly signatures: SignatureSource;
 }
 
 export interface MailboxOptions {
@@ -302,8 +306,17 @@ export class MailboxService implements Mailbox, Service {
       this.#updateStatus();
       return this.#status;
     });
-    this.#running = turn;
+    this.#running = turn.then(() => this.#archive()).catch(() => undefined);
     return turn;
+  }
+
+  /** Nobody waits for it, so it follows an exchange that has ended well, and gives way to the next. */
+  async #archive(): Promise<void> {
+    const opened = this.#opened;
+    const isIdle =
+      this.#failure === undefined && this.#next === undefined && this.#holdsAll && !this.#isClosed;
+    if (opened === undefined || !isIdle || !this.#isOn || !this.#mayPut) return;
+    if (await run(opened.exchange.archive.step())) this.#syncIn(archiveRestMs);
   }
   #plan(): void {
     this.#cancelTimer?.();
@@ -333,6 +346,8 @@ export class MailboxService implements Mailbox, Service {
     let failure = await this.#fetch(exchange);
     this.#isFetched = failure === undefined;
     this.#fetchedInto = replica;
+    if (replica.history !== undefined && exchange.covered > 0)
+      replica.history.signatureSource = opened.signatures;
     if (failure === undefined && this.#options.isOnByDefault && this.#entry === undefined) this.setOn(true);
     if (failure === undefined && this.#mayPut) await this.#handOver(opened);
     if (failure === undefined && this.#uploads) {
@@ -386,7 +401,17 @@ export class MailboxService implements Mailbox, Service {
         changed: () => this.#updateStatus(),
       },
     );
-    return (this.#opened = { replica, keys, exchange, files, ports, handover: new Handover(ports) });
+    const signatures: SignatureSource = async batches =>
+      replica.isOnline ? run(exchange.archive.signaturesOf(batches)) : undefined;
+    return (this.#opened = {
+      replica,
+      signatures,
+      keys,
+      exchange,
+      files,
+      ports,
+      handover: new Handover(ports),
+    });
   }
 
   /**

@@ -1,0 +1,56 @@
+/** The line that offers to compact a space, until it is answered. */
+import { LitElement, html, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
+import { errorMessage } from '../../base/errors.ts';
+import { icons } from '../../ui/all-icons.ts';
+import { base } from '../../ui/base.styles.ts';
+import { styles } from '../locks/ws-locks.styles.ts';
+import type { StorageSession } from '../session/storage-session.ts';
+import { storageWords as words } from './words.ts';
+
+@customElement('ws-compaction-offer')
+class WsCompactionOffer extends LitElement {
+  static override styles = [base, styles];
+
+  storage: StorageSession | undefined;
+  answered = (): void => undefined;
+  @state() private failure = '';
+
+  async #answer(isYes: boolean): Promise<void> {
+    try {
+      if (isYes) await this.storage?.compaction?.()?.compact();
+      this.answered();
+      this.remove();
+    } catch (error) {
+      this.failure = words.failed(errorMessage(error));
+    }
+  }
+
+  override render(): TemplateResult {
+    return html`<section aria-label=${words.compact}>
+      ${icons.disk}
+      <div class="says">
+        <p>
+          <b>${words.longHistory}</b> ${words.compactOffer(this.storage?.compaction?.()?.signatureBytes ?? 0)}
+          <span role="alert">${this.failure}</span>
+        </p>
+      </div>
+      <div class="buttons">
+        <button type="button" class="button" @click=${() => this.#answer(false)}>${words.keepAsItIs}</button>
+        <button type="button" class="button" @click=${() => this.#answer(true)}>${words.compactNow}</button>
+      </div>
+    </section>`;
+  }
+}
+
+export function offerCompaction(beside: Element, storage: StorageSession, answered: () => void): void {
+  (beside.getRootNode() as ParentNode)
+    .querySelector('.notices')
+    ?.append(Object.assign(new WsCompactionOffer(), { storage, answered }));
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-compaction-offer': WsCompactionOffer;
+  }
+}

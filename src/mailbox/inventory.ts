@@ -1,0 +1,117 @@
+/** What a device knows about the parts of one mailbox: the host's latest list, and what each part holds. */
+import { fromHex } from '../base/bytes.ts';
+import type { BatchLog } from '../sync/batch-log.ts';
+import type { Batch } from '../sync/batch.ts';
+import { countIn, Coverage, isLogged, type Run, type LinkedRun } from './coverage.ts';
+import { mayBeListing, type Listing, type PartKind, type Summary } from './listing.ts';
+import type { Part } from './messages.ts';
+import type { Log } from './ports.ts';
+
+/** A batch outside a pack has more bytes than this. */
+const singleBytesMin = 128;
+
+/** A part of which some batches are not in the log. */
+export interface Unsettled {
+  readonly batches: readonly Batch[];
+  /** `runs`: what the pack has proved to hold of the log. */
+  readonly packs: { readonly bytes: Uint8Array; runs: readonly LinkedRun[]; isSettled: boolean }[];
+  /** How often the replica has refused all that it could have taken. */
+  refusals: number;
+}
+
+export class Inventory {
+  /** As the host last listed them, with our uploads since. */
+  parts: readonly Part[] = [];
+  /** By part. The log has all of their runs. */
+  readonly summaries: Map<string, Summary>;
+  readonly unsettled = new Map<string, Unsettled>();
+  /** By the part that holds it. */
+  readonly listings = new Map<string, Listing>();
+  /** How many of the log's batches the mailbox holds, as of the last `count`. */
+  covered = 0;
+  readonly batchLog: BatchLog;
+  /** This device's key, in hex. */
+  readonly device: string;
+  readonly #log: Log;
+
+  constructor(log: Log, device: string, noted: Iterable<[string, Summary]>) {
+    this.#log = log;
+    this.batchLog = log.inspect(parts => parts.log);
+    this.device = device;
+    // The disk may have lost what was taken, or another tab took it.
+    this.summaries = new Map([...noted].filter(([, { runs }]) => runs.every(run => isLogged(log, run))));
+  }
+
+  setParts(parts: readonly Part[]): void {
+    this.parts = parts;
+    const listed = new Set(parts.map(({ id }) => id));
+    for (const byId of [this.summaries, this.unsettled, this.listings])
+      for (const id of byId.keys()) if (!listed.has(id)) byId.delete(id);
+    this.count();
+  }
+  count(): void {
+    this.covered = this.coverage().count;
+  }
+
+  /** Its summary says all that there is to know of it. */
+  isSettled({ id, isLock }: Part): boolean {
+    return !isLock && this.summaries.has(id) && !this.unsettled.has(id) && !this.listings.has(id);
+  }
+  runsOf({ id }: Part): readonly Run[] {
+    return this.summaries.get(id)?.runs ?? [];
+  }
+  kindOf(part: Part): PartKind {
+    return (
+      this.summaries.get(part.id)?.kind ??
+      (part.size < singleBytesMin * countIn(this.runsOf(part)) ? 'packs' : 'singles')
+    );
+  }
+
+  isWriter(device = ''): boolean {
+    return device === this.device || (device !== '' && this.#log.gate?.mayWrite(fromHex(device)) !== false);
+  }
+  /** An owner can withdraw its parts, so only those of writers are relied on. */
+  reliableParts(kind?: PartKind): Part[] {
+    return this.parts.filter(
+      part =>
+        !part.isLock &&
+        this.isWriter(this.summaries.get(part.id)?.device) &&
+        (kind === undefined || this.kindOf(part) === kind),
+    );
+  }
+  coverage(parts: readonly Part[] = this.reliableParts()): Coverage {
+    return new Coverage(
+      this.batchLog,
+      parts.flatMap(part => this.runsOf(part)),
+    );
+  }
+
+  writersListings(): Listing[] {
+    return this.reliableParts('listing').flatMap(({ id }) => this.listings.get(id) ?? []);
+  }
+
+  /** Takes a writer's word for the parts whose batches the log has already (MAIL17). */
+  believeListings(): void {
+    const claims = claimsOf(this.writersListings());
+    for (const part of this.parts) {
+      const claim =
+        part.isLock || mayBeListing(part) || this.summaries.has(part.id) ? undefined : claims.get(part.id);
+      if (claim?.runs.every(run => isLogged(this.#log, run)) === true) this.summaries.set(part.id, claim);
+    }
+  }
+
+  /**
+   * Which of these parts to fetch next: locks and listings, then packs, which may make the others needless.
+   * Anybody's listing may set that order, since a guest does not know the writers yet.
+   */
+  firstOf(unread: readonly Part[]): readonly Part[] {
+    const claims = claimsOf(this.listings.values());
+    const ofKind = (kind: PartKind | undefined) => unread.filter(({ id }) => claims.get(id)?.kind === kind);
+    const first = unread.some(mayBeListing) ? unread.filter(mayBeListing) : ofKind('packs');
+    return first.length > 0 ? [...unread.filter(({ isLock }) => isLock), ...first] : unread;
+  }
+}
+
+/** By part id. */
+export const claimsOf = (listings: Iterable<Listing>): Map<string, Summary> =>
+  new Map([...listings].flatMap(({ summaries }) => [...summaries]));

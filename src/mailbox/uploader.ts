@@ -1,0 +1,96 @@
+/** Puts batches of the log into parts, and notes those in the inventory. */
+import { packBatchesMax } from '../base/limits.ts';
+import { type Batch, isPack, isSigned } from '../sync/batch.ts';
+import type { Item } from '../sync/packs/items.ts';
+import type { Inventory } from './inventory.ts';
+import type { MailboxKeys } from './keys.ts';
+import { type PartKind, listingSizeUnit } from './listing.ts';
+import { contentOf, putPart, runsOfAll, type Content } from './parts.ts';
+import { wait, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
+import type { Part } from './messages.ts';
+
+/** A slow line uploads this much within the server's time for a request. */
+export const partBytesTarget = 256 * 1024;
+
+export class Uploader {
+  readonly #ports: MailboxPorts;
+  readonly #keys: MailboxKeys;
+  readonly #inventory: Inventory;
+
+  constructor(ports: MailboxPorts, keys: MailboxKeys, inventory: Inventory) {
+    this.#ports = ports;
+    this.#keys = keys;
+    this.#inventory = inventory;
+  }
+
+  *ownParts(): Steps<Part[]> {
+    const { owner } = yield* wait(this.#ports.uploadKey(this.#keys.name));
+    return this.#inventory.parts.filter(part => part.owner === owner);
+  }
+
+  /** A batch that lacks its signature goes in a pack in any case. */
+  itemsOf(batches: readonly Batch[], packs?: boolean): (Batch | Item)[] {
+    return this.#ports.history?.()?.itemsOf(batches, packs) ?? batches.filter(isSigned);
+  }
+
+  /** Reads the batches at `places` a pack at a time, and uploads a part whenever one is full. */
+  *putAll(
+    places: Uint32Array,
+    itemsOf: (batches: Batch[]) => readonly (Batch | Item)[],
+    kind?: PartKind,
+  ): Steps<MailboxFailure | undefined> {
+    const sentPacks = new Set<string>();
+    let part: Content[] = [];
+    let size = 0;
+    for (let done = 0; done < places.length;) {
+      const read = yield* wait(this.#ports.readSome([...places.subarray(done, done + packBatchesMax)]));
+      done += read.length;
+      for (const item of itemsOf(read.filter(batch => batch !== undefined))) {
+        if (part.length > 0 && size + item.bytes.length > partBytesTarget) {
+          const failure = yield* this.put(part, [], kind);
+          if (failure !== undefined) return failure;
+          part = [];
+          size = 0;
+          sentPacks.clear();
+        }
+        const { bytes, runs } = contentOf(item);
+        // A stored pack reaches into the next read.
+        const key =
+          'batches' in item && item.batches[0]?.pack?.bytes === bytes ? item.batches[0].pack.key : undefined;
+        const isSent = key !== undefined && sentPacks.has(key);
+        if (key !== undefined) sentPacks.add(key);
+        part.push({ bytes: isSent ? new Uint8Array() : bytes, runs });
+        if (!isSent) size += bytes.length;
+      }
+    }
+    return part.length > 0 ? yield* this.put(part, [], kind) : undefined;
+  }
+
+  /** The contents are chosen before the key is checked, so none is from after a lock. */
+  *put(
+    contents: readonly Content[],
+    replaced: readonly Part[],
+    kind: PartKind = contents.some(({ bytes }) => isPack(bytes)) ? 'packs' : 'singles',
+  ): Steps<MailboxFailure | undefined> {
+    const inventory = this.#inventory;
+    if (!(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
+    const seenLocks = inventory.parts.flatMap(({ id, isLock }) =>
+      isLock && inventory.summaries.has(id) ? id : [],
+    );
+    const replaces = replaced.map(({ id }) => id);
+    const sizeUnit = kind === 'listing' ? listingSizeUnit : 1;
+    const part = yield* putPart(this.#ports, this.#keys, contents, {
+      isLock: false,
+      replaces,
+      seenLocks,
+      sizeUnit,
+    });
+    if (typeof part === 'string') return part;
+    inventory.summaries.set(part.id, { device: inventory.device, runs: runsOfAll(contents), kind });
+    inventory.setParts([
+      ...inventory.parts.filter(({ id }) => id !== part.id && !replaces.includes(id)),
+      part,
+    ]);
+    return undefined;
+  }
+}

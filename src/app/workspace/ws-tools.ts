@@ -6,6 +6,7 @@ import { LitElement, html, type PropertyValues, type TemplateResult } from 'lit'
 import { customElement, property, query } from 'lit/decorators.js';
 import { createKeybindingsHandler } from 'tinykeys';
 import { load } from '../chunks.ts';
+import { watchCompaction } from '../settings/compaction-offer.ts';
 import { commands, type Command, type CommandActions, type CommandId } from './commands.ts';
 import type { DocumentsView } from '../documents/documents-controller.ts';
 import { isFormer } from '../../ui/keys.ts';
@@ -65,6 +66,7 @@ export class WsTools extends LitElement {
     if (!changed.has('session')) return;
     void this.session?.loadMailbox?.();
     if (this.session?.runtime !== undefined) watchOwnCode(this.session.runtime, this);
+    if (this.session?.runtime !== undefined) watchCompaction(this.session, this);
     if (this.session !== undefined) watchVault(this.session, words => tell(this, 'remark-made', words));
     this.session?.storage.takeCarried()?.then(
       taken => tell(this, 'remark-made', takenSentence(taken)),

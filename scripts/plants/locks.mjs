@@ -143,13 +143,6 @@ export const lockPlants = [
     'if (config.gate?.isReader === true) return;',
     '',
   ]),
-  plant(
-    'lock8-unsigned-words',
-    1034,
-    'a newcomer under a lock asks for a first look',
-    'src/replica/replica.ts',
-    ['if (this.gate === undefined) this.#parts.peerNetwork', 'this.#parts.peerNetwork'],
-  ),
   plant('lock9-key-unsealed', 1034, 'the pad that seals a key is zero', keys, [
     'byte ^ (pad[at] ?? 0)',
     'byte',

@@ -11,7 +11,7 @@ import type { MailboxKeys } from './keys.ts';
 import { encodeListing, type Summary, type Listing } from './listing.ts';
 import type { Part } from './messages.ts';
 import { fetchParts, isFull } from './parts.ts';
-import type { Log, MailboxFailure, MailboxPorts, Steps } from './ports.ts';
+import { type Log, type MailboxFailure, type MailboxPorts, type Steps, wait } from './ports.ts';
 import type { Uploader } from './uploader.ts';
 
 /** Units of single batches in one step. A new edit waits for at most these 1.5 MB. */
@@ -80,9 +80,13 @@ export class Archive {
     return (yield* this.list()) === undefined && hasUploaded;
   }
 
-  /** Withdraws our single batches that packs hold too, and tells others to add none. False if that frees nothing. */
+  /** Withdraws our single batches that packs hold too, or else our checkpoint, and tells others to add none. False if that frees nothing. */
   *makeRoom(): Steps<boolean> {
-    const redundant = yield* this.#redundantParts();
+    const checkpoint = (yield* this.#uploader.ownParts()).filter(
+      part => this.#inventory.kindOf(part) === 'checkpoint',
+    );
+    const singles = yield* this.#redundantParts();
+    const redundant = singles.length > 0 ? singles : checkpoint;
     return redundant.length > 0 && (yield* this.#putListing(true, redundant)) === undefined;
   }
 
@@ -101,15 +105,37 @@ export class Archive {
     });
   }
 
-  /** Renews our listing, if enough is in no listing yet. */
+  /** Renews our checkpoint after new packs, and our listing if enough is in no listing yet. */
   *list(): Steps<MailboxFailure | undefined> {
     const inventory = this.#inventory;
     const { unit = Infinity, isCompacted = false } = this.#ports.history?.() ?? {};
     const redundant = isCompacted || this.#isTight ? yield* this.#redundantParts() : [];
     const unlisted = this.#unlistedBy(inventory.writersListings());
-    if (redundant.length === 0 && countIn(unlisted.flatMap(part => inventory.runsOf(part))) < unit)
-      return undefined;
+    const isDue = redundant.length > 0 || countIn(unlisted.flatMap(part => inventory.runsOf(part))) >= unit;
+    // While people type, the log is ahead of the mailbox, and a checkpoint has to wait.
+    const kinds = inventory.reliableParts().map(part => inventory.kindOf(part));
+    const before = inventory.parts;
+    if (
+      kinds.lastIndexOf('checkpoint') < kinds.lastIndexOf('packs') &&
+      inventory.covered >= unit &&
+      (isDue || !this.#isTight)
+    )
+      yield* this.#putCheckpoint();
+    if (!isDue && inventory.parts === before) return undefined;
     return yield* this.#putListing(this.#isTight, redundant);
+  }
+
+  /** Only of what the mailbox holds, so that a guest can verify it from there (MAIL18). Without one, a guest waits longer. */
+  *#putCheckpoint(): Steps<void> {
+    const inventory = this.#inventory;
+    const pieces =
+      (yield* wait(this.#ports.history?.()?.share(clock => inventory.coverage().covers(clock)))) ?? [];
+    const earlier = (yield* this.#uploader.ownParts()).filter(
+      part => inventory.kindOf(part) === 'checkpoint',
+    );
+    for (const bytes of pieces)
+      if ((yield* this.#uploader.put([{ bytes, runs: [] }], earlier.splice(0), 'checkpoint')) !== undefined)
+        return;
   }
 
   #unlistedBy(listings: readonly Listing[]): Part[] {

@@ -14,9 +14,10 @@ import { covers, type ReadonlyVectorClock } from '../clocks/vector-clock.ts';
 import { decodeBatch, isPack, isSigned, signedMessage, type Batch } from '../sync/batch.ts';
 import { Archive } from './archive.ts';
 import { inCausalOrder, runsOf, countIn, joinRuns } from './coverage.ts';
-import { Inventory, type Unsettled } from './inventory.ts';
+import { EarlyStart } from './early-start.ts';
+import { Inventory, type Unsettled, claimsOf } from './inventory.ts';
 import type { MailboxKeys } from './keys.ts';
-import { type Summary, decodeListing } from './listing.ts';
+import { type Summary, decodeListing, mayBeListing } from './listing.ts';
 import { partIdOf, type Part } from './messages.ts';
 import { failureOf, isFull, openPart, putPart, type Content, contentOf, runsOfAll } from './parts.ts';
 import { wait, type Log, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
@@ -36,6 +37,7 @@ export class Exchange {
   readonly #inventory: Inventory;
   readonly #uploader: Uploader;
   readonly archive: Archive;
+  readonly #earlyStart: EarlyStart;
   /** By part: what a device had when the mailbox refused its upload for lack of room (MAIL13). */
   readonly #overflows = new Map<string, { readonly device: string; readonly clock: ReadonlyVectorClock }>();
 
@@ -46,6 +48,7 @@ export class Exchange {
     this.#keys = keys;
     this.#inventory = new Inventory(log, toHex(ports.deviceKey), noted);
     this.#uploader = new Uploader(ports, keys, this.#inventory);
+    this.#earlyStart = new EarlyStart(ports, keys, this.#inventory);
     this.archive = new Archive(ports, log, keys, this.#inventory, this.#uploader);
   }
 
@@ -96,9 +99,15 @@ export class Exchange {
       }
       const locks = this.parts.filter(({ isLock }) => isLock);
       if (locks.length > 0 && !(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
-      for (let hasMore = wantsBytes || !this.parts.some(isUnread); hasMore;) hasMore = yield* this.#settle();
-      inventory.believeListings();
-      const unread = this.parts.filter(isUnread);
+      const leading = this.parts.filter(part => (part.isLock || mayBeListing(part)) && isUnread(part));
+      if (leading.length === 0) yield* this.#earlyStart.run();
+      for (let hasMore = wantsBytes || !this.parts.some(isUnread); hasMore && !this.#earlyStart.isPromised;)
+        hasMore = yield* this.#settle();
+      const isEarly =
+        this.#earlyStart.isPromised ||
+        (leading.some(mayBeListing) && this.#ports.wantsCheckpoint?.() === true);
+      if (!isEarly) inventory.believeListings();
+      const unread = isEarly ? leading : this.parts.filter(isUnread);
       // What was asked for may have been replaced meanwhile, so the rest is tried too.
       const next = new Set(isProgress ? inventory.firstOf(unread) : unread);
       if (unread.length === 0 || (!isProgress && !unread.some(({ id }) => known.includes(id)))) break;
@@ -125,13 +134,11 @@ export class Exchange {
       });
     }
     // A batch that is too large for a pack stands alone among them.
-    const isPacked =
-      batches.some(isPack) ||
-      this.#inventory.writersListings().some(({ summaries }) => summaries.get(id)?.kind === 'packs');
+    const claimed = claimsOf(this.#inventory.writersListings()).get(id)?.kind;
     this.#inventory.summaries.set(id, {
       device,
       runs: [],
-      kind: listing.ok ? 'listing' : isPacked ? 'packs' : 'singles',
+      kind: listing.ok ? 'listing' : batches.some(isPack) ? 'packs' : (claimed ?? 'singles'),
     });
   }
 
@@ -169,6 +176,8 @@ export class Exchange {
       const places = part.batches.flatMap(
         batch => this.#inventory.batchLog.delivered.placeOf(batch.id, batch) ?? [],
       );
+      // A peer's checkpoint has come meanwhile.
+      if (this.#earlyStart.isPromised) return false;
       const ours = new Map((yield* this.#readAll(places)).map(batch => [batch.id, batch]));
       const genuine: Batch[] = [];
       for (const batch of part.batches) if (yield* this.#isGenuine(batch, ours)) genuine.push(batch);
@@ -184,6 +193,7 @@ export class Exchange {
 
   *#takePack(pack: Unsettled['packs'][number]): Steps<void> {
     const { proven = [], count = 0 } = (yield* wait(this.#ports.takePack?.(pack.bytes))) ?? {};
+    if (this.#earlyStart.isPromised) return;
     const held = proven.filter(batch => this.#log.has(batch.id, batch));
     [pack.runs, pack.isSettled] = [runsOf(held), held.length === count];
   }

@@ -51,6 +51,8 @@ export interface Log {
 /** What it reads of the replica's `History`. */
 interface LongLog {
   readonly unit: number;
+  readonly promised: object | undefined;
+  share(accepts: (clock: ReadonlyVectorClock) => boolean): Later<Uint8Array[]>;
   readonly isCompacted: boolean;
   readonly summary: { readonly clock: ReadonlyVectorClock };
   itemsOf(batches: readonly Batch[], packs?: boolean): Item[];
@@ -81,6 +83,10 @@ export interface MailboxPorts {
   takePack?(bytes: Uint8Array): Later<TakenPack | undefined>;
   /** Undefined while the log is short. */
   history?(): LongLog | undefined;
+  /** The replica is a guest's, and would start from a checkpoint. */
+  wantsCheckpoint?(): boolean;
+  /** Waits until what has come of a promised history is verified. */
+  verifyStored?(): Later<unknown>;
   /** As `History.readSome`. */
   readSome(places: readonly number[]): Later<(Batch | undefined)[]>;
   /** Untrusted bytes that claim to be locks. */

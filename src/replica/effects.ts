@@ -148,8 +148,6 @@ export type Effect =
       readonly changes: readonly DocumentChange[];
       readonly author: ReplicaId;
     }
-  /** A peer's words are shown for this text, or they have gone. */
-  | { readonly type: 'look-changed'; readonly documentId: DocumentId }
   /**
    * A batch that claims to be a lock has come, was written here or was found on the disk. Whether the
    * device follows it is not the replica's to decide (`sync/locks/succession.ts`).

@@ -80,7 +80,6 @@ export function handleInput(parts: Parts, view: ReplicaView, input: Input): void
     default:
       assertNever(input);
   }
-  peerNetwork?.exchange.looking.check();
   commits.commit();
 }
 

@@ -88,8 +88,6 @@ export class Lone {
   }[] = [];
   /** What an editor would be told of others' edits. */
   readonly told: Extract<Effect, { type: 'text-changed' }>[] = [];
-  /** Texts for which an editor would hear that a first look has come or gone. */
-  readonly looks: DocumentId[] = [];
   readonly kept: BatchId[] = [];
   /** The batches of `kept`, as they are in the log. */
   readonly #keptBytes: Uint8Array[] = [];
@@ -173,9 +171,6 @@ export class Lone {
       for (const { replicaId, sequence } of settled) rows.delete(`${replicaId} ${String(sequence)}`);
     }
     return [...rows];
-  }
-  requestPreview(): void {
-    this.#take(this.replica.requestPreview(page));
   }
   select(place: { documentId: DocumentId; anchor: number; head: number }): void {
     this.#take(this.replica.select(place));
@@ -306,9 +301,7 @@ export class Lone {
       case 'text-changed':
         this.told.push(effect);
         break;
-      case 'look-changed':
-        this.looks.push(effect.documentId);
-        break;
+
       case 'rest':
       case 'lock-came':
       case 'access-changed':

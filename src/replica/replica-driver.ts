@@ -38,7 +38,6 @@ export type Shown = Extract<
       | 'own-log-elsewhere'
       | 'snapshot-refuted'
       | 'document-changed'
-      | 'look-changed'
       | 'lock-came'
       | 'access-changed'
       | 'presence-changed'
@@ -215,9 +214,6 @@ export class ReplicaDriver {
     this.run(this.replica.takeRecords(batches));
   }
 
-  requestPreview(documentId: DocumentId): void {
-    this.run(this.replica.requestPreview(documentId));
-  }
   setProfile(profile: Profile): void {
     this.run(this.replica.setProfile(profile));
   }

@@ -13,7 +13,6 @@ import type { Reading } from '../sync/pasts.ts';
 import type { Group } from './group/group.ts';
 import type { Copies } from './peers/devices.ts';
 import { fingerprintOf } from './log/fingerprint.ts';
-import type { Preview } from './peers/preview.ts';
 import type { OwnLogState } from './log/own-log.ts';
 import type { PresenceState } from './peers/presence.ts';
 import type { Link } from './peers/peers.ts';
@@ -157,14 +156,10 @@ export class ReplicaView {
    * `delivered` is not complete.
    */
   get verification(): Verification {
-    const { look } = this;
-    if (look !== undefined) return { type: 'looking', from: look.from };
-    return this.#parts.loader.snapshotProof?.verification ?? { type: 'verified' };
+    const { history, loader } = this.#parts;
+    return history?.promised?.verification ?? loader.snapshotProof?.verification ?? { type: 'verified' };
   }
-  /** A read-only preview that a peer sent while this replica is still empty. */
-  get look(): Preview | undefined {
-    return this.#parts.peerNetwork?.exchange.looking.look;
-  }
+
   /** How many batches `clock` has that we lack. */
   lacks(clock: ReadonlyVectorClock): number {
     return this.#parts.log.countLacked(clock);

@@ -169,12 +169,6 @@ export class Replica extends ReplicaView {
     return this.#parts.output.take();
   }
 
-  /** Asks a peer for a text, so that a newcomer can read it before the log has arrived. */
-  requestPreview(documentId: DocumentId): readonly Effect[] {
-    if (this.gate === undefined) this.#parts.peerNetwork?.exchange.looking.want(documentId);
-    return this.#parts.output.take();
-  }
-
   setProfile(profile: Profile): readonly Effect[] {
     this.#parts.carets.setProfile(profile);
     this.#parts.peerNetwork?.members.setProfile(profile);

@@ -179,7 +179,8 @@ export function deriveStatus(facts: StatusFacts): SyncStatus {
     if (!sameDevice && (state === 'connected' || state === 'through')) here.add(deviceId);
   const devices = devicesOf(facts, here);
   const whole = facts.unkept === 0 && facts.isHeld;
-  const copies = fullCopiesOf(devices, whole, facts.failure === undefined);
+  const hasHistory = facts.verification.type !== 'promised';
+  const copies = fullCopiesOf(devices, whole && hasHistory, facts.failure === undefined && hasHistory);
   const { holding, known, coming } = copies;
   const pill = ((): Pill => {
     if (keeping.type === 'not-kept') return keeping;

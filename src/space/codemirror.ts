@@ -30,7 +30,6 @@ const colours = EditorView.baseTheme({
 export function collab(text: SpaceText, presence?: Presence): Extension {
   const { session } = text;
   const page = {
-    isPreview: false,
     text: () => session.text(),
     edit: (changes, isApart) => session.edit(changes, isApart),
     revert: which => (text.edits.isClosed ? [] : session.revert(which)),

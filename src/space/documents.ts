@@ -13,7 +13,6 @@ import type { TextEdit } from '../crdt/undo/text-edit.ts';
 import { changesBetween } from '../replica/documents/changes-between.ts';
 import { Seams } from '../replica/documents/seams.ts';
 import type { Profile } from '../replica/peers/profile.ts';
-import type { Preview } from '../replica/peers/preview.ts';
 import type { ReplicaDriver, Shown } from '../replica/replica-driver.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ReopenReason } from './runtime/service.ts';
@@ -226,11 +225,6 @@ export class ValuesSession {
 
 export class SpaceDocuments {
   readonly driver: ReplicaDriver;
-  /**
-   * A peer's unverified text that editors show until the log is here. The replica's may be over
-   * already, while editors have yet to hear what replaces it.
-   */
-  preview: Preview | undefined;
   /** The author that subscribers are given with a change. */
   authorOf = (replicaId: ReplicaId): Profile | undefined => {
     const presence = this.driver.replica.presenceOf(replicaId);
@@ -282,9 +276,7 @@ export class SpaceDocuments {
   onEffect(effect: Shown): void {
     switch (effect.type) {
       case 'text-changed':
-        if (this.preview?.documentId !== effect.documentId)
-          this.#textChanged(effect.documentId, effect.changes, this.authorOf(effect.author));
-        else this.changed(effect.documentId, { type: 'text', local: false, changes: [] });
+        this.#textChanged(effect.documentId, effect.changes, this.authorOf(effect.author));
         break;
       case 'document-changed':
         this.#valuesChanged(effect.documentId, effect.changes, this.authorOf(effect.author));
@@ -293,9 +285,6 @@ export class SpaceDocuments {
         this.#seams.came(effect.documentId, effect.author, this.#clock.monotonicMs());
         // By then the editor has everything that came with it.
         queueMicrotask(() => this.tick());
-        break;
-      case 'look-changed':
-        this.#previewChanged(effect.documentId);
         break;
       case 'presence-changed':
         this.#cursorsMoved();
@@ -311,31 +300,23 @@ export class SpaceDocuments {
     this.#values.get(documentId)?.tell(changes, author);
     this.changed(documentId, { type: 'values', local: false, changes });
   }
-  #previewChanged(documentId: DocumentId): void {
-    const { replica } = this.driver;
-    const shown = () => this.preview?.text ?? replica.text(documentId).toString();
-    const before = shown();
-    this.preview = replica.look;
-    this.#textChanged(documentId, changesBetween(before, shown()));
-    this.#cursorsMoved();
-  }
 
   /** The driver has replaced `previous`. Editors keep their caret and what they can undo. */
   attach(previous: Replica, reason?: ReopenReason): void {
-    const [{ replica }, { selection }, { preview }] = [this.driver, previous, this];
-    this.preview = undefined;
+    const { replica } = this.driver;
+    const { selection } = previous;
     this.#seams = new Seams(replica);
     for (const [documentId, session] of [...this.#texts]) {
       const [old, text] = [previous.text(documentId), replica.text(documentId)];
       const undoable = previous.undoable(documentId);
       if (undoable.length > 0 && reason !== 'history-erased') replica.resumeUndo(documentId, undoable);
-      const wasPreview = preview?.documentId === documentId;
-      const [was, is] = [wasPreview ? preview.text : old.toString(), text.toString()];
+      const was = old.toString();
+      const is = text.toString();
       const caret = selection?.documentId === documentId ? selection : undefined;
       const [anchor, head] = [caret && text.indexOf(caret.anchor), caret && text.indexOf(caret.head)];
       // Each side of the caret is compared alone, so that no change reaches across it.
       const at = (caret && old.indexOf(caret.head)) ?? 0;
-      if (was !== is || wasPreview)
+      if (was !== is)
         this.#textChanged(documentId, [
           ...shifted(changesBetween(was.slice(at), is.slice(head)), at),
           ...changesBetween(was.slice(0, at), is.slice(0, head ?? 0)),

@@ -28,6 +28,7 @@ export class Synced {
 
   holds({ online, copies }: SyncStatus): boolean {
     const { replica } = this.#driver;
+    if (replica.verification.type === 'promised') return false;
     const links = online ? [...replica.links].filter(link => !link.resyncing && !link.silent) : [];
     if (links.length === 0) return copies.known === 1 && this.#locks.state.isFounder;
     if (!links.every(link => this.#caughtUp.has(link))) return false;

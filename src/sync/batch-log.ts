@@ -310,7 +310,10 @@ export class BatchLog {
     for (const awaited of this.#waiting.awaited)
       for (const id of this.#waiting.came(awaited)) {
         const batch = this.#waiting.get(id);
-        if (batch !== undefined) this.#waiting.goOn(batch, this.#missing(batch));
+        if (batch === undefined) continue;
+        // A checkpoint has brought it.
+        if (this.delivered.placeOf(id, batch) !== undefined) this.#waiting.delete(batch);
+        else this.#waiting.goOn(batch, this.#missing(batch));
       }
   }
 
@@ -337,9 +340,9 @@ export class BatchLog {
     this.#loading = false;
   }
 
-  /** Adds a log as a checkpoint has it, or a branch after its `parent`. */
+  /** Adds or extends a log as a checkpoint has it, or a branch after its `parent`. */
   resume(name: ReplicaId, places: Branch['places'], tail: LogTail | undefined, parent?: ReplicaId): void {
-    const branch = this.#branches.resume(name, parent && this.branchNamed(parent));
+    const branch = this.branchNamed(name) ?? this.#branches.resume(name, parent && this.branchNamed(parent));
     Object.assign(branch, { places, tail });
     if (places.length > 0) this.#clock.set(name, countOf(branch));
   }

@@ -100,6 +100,11 @@ export class DeliveryOrder implements Deliveries {
     this.#length += shelf.size;
   }
 
+  /** The shelf has grown beyond the log's end, by batches that memory has never had. */
+  extendToShelf(): void {
+    this.#length = this.#heldFrom = (this.#shelf as Shelf).size;
+  }
+
   /** From this place on, everything is in memory. */
   get heldFrom(): number {
     return this.#heldFrom;

@@ -32,10 +32,12 @@ describe('the pill', () => {
   });
 
   test('says that what is shown is someone’s words, unless something worse is so', () => {
-    const looking = { verification: { type: 'looking', from: peer(1).replicaId } } as const;
+    const looking = {
+      verification: { type: 'promised', signer: peer(1).deviceId!, done: 0, of: 2000, isStalled: false },
+    } as const;
     const words = (pill: Pill) => pillWords({ ...status(pill), ...looking });
     const together = words({ type: 'together', holding: 1, known: 2, keeping: false, signaling });
-    expect([together.word, together.detail]).toEqual(['Reading', 'not yet verified']);
+    expect([together.word, together.detail]).toEqual(['Not yet verified', 'getting history']);
     expect(words({ type: 'not-kept', reason: 'full', changes: 1 }).word).toBe('Not saved: this disk is full');
     expect(words({ type: 'offline', changes: 0 }).word).toBe('Offline');
   });
@@ -54,7 +56,7 @@ describe('the pill', () => {
     const together: Pill = { type: 'together', holding: 1, known: 1, keeping: false, signaling };
     const looking = status(
       { ...together, keeping: true },
-      { verification: { type: 'looking', from: peer(1).replicaId } },
+      { verification: { type: 'promised', signer: peer(1).deviceId!, done: 0, of: 2000, isStalled: false } },
     );
     expect(isDip(status(together), looking)).toBe(false);
   });

@@ -65,8 +65,13 @@ export function pillWords(status: SyncStatus, joining = false, { isReader, lock 
       ? keepingWords
       : { icon: 'keeping', tone: 'calm', word: 'Saved', detail: 'not yet verified' };
   }
-  if (verification.type === 'looking' && pill.type !== 'not-kept' && pill.type !== 'offline')
-    return { icon: 'keeping', tone: 'calm', word: 'Reading', detail: 'not yet verified' };
+  if (verification.type === 'promised' && pill.type !== 'not-kept' && pill.type !== 'offline')
+    return {
+      icon: 'keeping',
+      tone: verification.isStalled ? 'waiting' : 'calm',
+      word: 'Not yet verified',
+      detail: verification.isStalled ? 'waiting for history' : 'getting history',
+    };
   switch (pill.type) {
     case 'not-kept':
       return {

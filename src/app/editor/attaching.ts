@@ -20,7 +20,6 @@ export function chooseAttachments(view: EditorView): void {
 /** `attached`: called once the links are written. */
 export function attaching(page: PageSession, attached?: () => void): Extension {
   const attach: Attach = (view, files, at = view.state.selection.main.to) => {
-    if (page.isPreview) return;
     // Behind the line, so that no sentence or other link is cut in two.
     const { to } = view.state.doc.lineAt(Math.min(at, view.state.doc.length));
     const place = { from: view.dom, page, after: to === 0 ? undefined : page.anchorOf(to - 1, to) };

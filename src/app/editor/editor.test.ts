@@ -91,22 +91,6 @@ test('an edit by another moves neither caret nor sight, and is not reported back
   expect(page.edits).toEqual([]);
 });
 
-test('people can read somebody’s words but not write on them, until the page has its own', async () => {
-  const { page, editor, view } = open();
-  page.isPreview = true;
-  page.receive([{ from: 0, to: 0, insert: '- [ ] tea' }]);
-  editor.focus();
-  await userEvent.keyboard('mine');
-  view.dispatch({ changes: { from: 3, to: 4, insert: 'x' } });
-  expect(view.state.doc.toString()).toBe('- [ ] tea');
-  expect(view.contentDOM.getAttribute('aria-readonly')).toBe('true');
-  expect(page.edits).toEqual([]);
-  page.isPreview = false;
-  page.receive([]);
-  await userEvent.keyboard('{Control>}{End}{/Control}, mine');
-  expect(page.text()).toBe('- [ ] tea, mine');
-});
-
 test('undo and redo affect only one’s own edits', async () => {
   const { page, editor } = open();
   editor.focus();

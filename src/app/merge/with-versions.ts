@@ -20,9 +20,7 @@ const lineParts = /^((?:\s*(?:>|#{1,6} |[-*+] |\d+[.)] |\[[ xX]\] ))*)(.+)/gm;
 
 export function withVersions(session: Parameters<typeof openConflicts>[0], page: PageSession): VersionedText {
   // The offsets of conflicts are not those of a preview.
-  const conflicts = page.isPreview
-    ? []
-    : openConflicts(session).filter(({ documentId }) => session.pageOf(documentId) === page);
+  const conflicts = openConflicts(session).filter(({ documentId }) => session.pageOf(documentId) === page);
   const stored = page.text();
   let [text, end] = ['', 0];
   /** Where the two texts are the same again. */

@@ -162,7 +162,7 @@ export class WsReading extends LitElement {
     const block = this.blocks.find(({ element }) => element.contains(target));
     const at = this.#stored((block?.from ?? 0) + Number(target.dataset.at));
     const { page } = this;
-    if (block === undefined || page === undefined || page.isPreview) return;
+    if (block === undefined || page === undefined) return;
     if (/^\[[ xX]\]$/.test(page.text().slice(at, at + 3)))
       page.replace(at + 1, at + 2, target.checked ? 'x' : ' ');
   }

@@ -1,8 +1,7 @@
 /**
  * The documents of the open space as the screens hold them: the documents of every space
- * (src/space/documents.ts), plus a page's past and first look.
+ * (src/space/documents.ts), plus a page's past.
  */
-import { assert } from '../../base/assert.ts';
 import type { DocumentId, SpaceId } from '../../base/ids.ts';
 import { beginningsOf } from '../../crdt/text/beginnings.ts';
 import type { Divergence } from '../../replica/log/divergence.ts';
@@ -45,16 +44,10 @@ export class LocalDocuments {
     this.#undo.keep(this.#pages.keys());
   }
 
-  #isPreview(documentId: DocumentId): boolean {
-    return this.#documents.preview?.documentId === documentId;
-  }
-
   #makePage(text: TextSession): PageSession {
     const { documentId } = text;
     const { driver } = this.#documents;
     const isNewcomer = this.#isNewcomer;
-    /** Nobody writes on a look: places in its words are not places in the text. */
-    const shown = () => (this.#isPreview(documentId) ? this.#documents.preview?.text : undefined);
     const history = new LocalHistory(driver, documentId, this.#writerOf, changes => {
       // The text contains words that are in no batch yet, and so in no version. Places in the two
       // would differ.
@@ -75,9 +68,6 @@ export class LocalDocuments {
         if (count?.replica !== replica) count = new WrittenCount(replica, documentId, this.#writerOf);
         return count.now();
       },
-      get isPreview() {
-        return shown() !== undefined;
-      },
       get isUnpacking() {
         return driver.replica.delivered.at(-1)?.pack !== undefined && !driver.replica.isBatching;
       },
@@ -89,32 +79,26 @@ export class LocalDocuments {
         const beginnings = beginningsOf(driver.replica.text(documentId));
         return isNewcomer && beginnings.every(({ author }) => author !== driver.replica.replicaId);
       },
-      text: () => shown() ?? text.text(),
-      start: length => shown()?.slice(0, length) ?? text.start(length),
+      text: () => text.text(),
+      start: length => text.start(length),
       edit: (changes, isApart) => {
-        assert(shown() === undefined, 'nobody writes on a look');
         resume();
         text.edit(changes, isApart);
       },
-      replace: (from, to, insert) => {
-        if (shown() === undefined) text.replace(from, to, insert);
-      },
+      replace: (from, to, insert) => text.replace(from, to, insert),
       insertUntracked: (at, insert) => text.insertUntracked(at, insert),
       writeUntracked: changes => text.write(changes, true),
       revert: which => {
-        if (shown() !== undefined) return [];
         resume();
         return text.revert(which);
       },
-      takeBack: (edit, isUndoable) => (shown() === undefined ? text.takeBack(edit, isUndoable) : undefined),
-      shownPlaces: ids => (shown() === undefined ? text.shownPlaces(ids) : []),
+      takeBack: (edit, isUndoable) => text.takeBack(edit, isUndoable),
+      shownPlaces: ids => text.shownPlaces(ids),
       anchorOf: (from, to) => text.anchorOf(from, to),
-      placeOf: anchor => (shown() === undefined ? text.placeOf(anchor) : undefined),
+      placeOf: anchor => text.placeOf(anchor),
       subscribe: notify => text.subscribe(notify),
-      select: selection => {
-        if (shown() === undefined) text.select(selection);
-      },
-      cursors: () => (this.#isPreview(documentId) ? [] : text.cursors()),
+      select: selection => text.select(selection),
+      cursors: () => text.cursors(),
       subscribeCursors: notify => text.subscribeCursors(notify),
     };
   }

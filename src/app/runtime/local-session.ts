@@ -174,8 +174,6 @@ export class LocalSession implements SpaceSession {
     const { type } = effect;
     if (type === 'trace') this.trace.record(performance.now(), effect.event);
     else if (type === 'status-changed' || type === 'presence-changed') this.#updates.request();
-    // Unverified words are never shown without saying so.
-    else if (type === 'look-changed') this.#updates.notifyNow();
   }
   #beforeUpdate(): void {
     const status = this.status();
@@ -187,6 +185,8 @@ export class LocalSession implements SpaceSession {
   #tick(): void {
     if (this.#mergeWatch.isSettling) this.#noteMerge();
     if (this.runtime.state === 'recovering' || this.replica.clock.size < 2) return;
+    // It edits by itself, which must not rest on a checkpoint that may be false.
+    if (this.replica.verification.type === 'promised') return;
     this.#upkeep?.tick(performance.now());
     this.#upkeepLoading ??= whenLoaded('upkeep').then(({ Upkeep }) => {
       this.#upkeep = new Upkeep(this, catalogueIdOf(nobleCrypto, this.spaceId), this.#updates.request);

@@ -1,7 +1,7 @@
 /** Opens a space in this tab: its runtime on the tab's platform, and the session that the screens see. */
-import { firstPageIdOf, type DocumentId } from '../../base/ids.ts';
+import { firstPageIdOf } from '../../base/ids.ts';
 import { sayingFirst } from '../../net/webrtc/saying-first.ts';
-import type { Network } from '../../space/runtime/platform.ts';
+import type { Network, LazyAdapters } from '../../space/runtime/platform.ts';
 import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { openTabPlatform, wasCleared } from '../../space/tab/tab-platform.ts';
 import { until, within } from '../../space/until.ts';
@@ -66,7 +66,7 @@ async function open(gathered: Gathered): Promise<LocalSession> {
       : await (await load.carriedChanges()).storeCarried(gathered, device.deviceKey);
   gathered.store.close();
   const storage = { ...gathered, stored };
-  const runtime = await openRuntime(storage, isEmpty(stored) ? firstShown : undefined);
+  const runtime = await openRuntime(storage);
   await turn(isGuest);
   const session = new LocalSession(runtime, {
     mesh: meeting.mesh,
@@ -109,8 +109,7 @@ async function open(gathered: Gathered): Promise<LocalSession> {
   return session;
 }
 
-/** `preview`: the page whose text a newcomer should see before its log is here. */
-async function openRuntime(gathered: Gathered, preview: DocumentId | undefined): Promise<SpaceRuntime> {
+async function openRuntime(gathered: Gathered): Promise<SpaceRuntime> {
   const { meeting, profile, isGuest } = gathered;
   const { named = [] } = gathered.record;
   const { mesh, session, courier } = meeting;
@@ -124,28 +123,23 @@ async function openRuntime(gathered: Gathered, preview: DocumentId | undefined):
       openSocket: (url, first) => sayingFirst(new WebSocket(url), first),
     },
     linkOf: fragment => linkOf(fragment, named),
-    enter: room =>
-      meeting.enter({
-        ...room,
-        onNetworkReady: Peers => {
-          room.onNetworkReady(Peers);
-          if (preview !== undefined) runtime.driver.requestPreview(preview);
-        },
-      }),
+    enter: room => meeting.enter(room),
   };
   const { documentEngine } = await load.documentEngine();
   await turn(isGuest);
-  const parts = { courier, network, load: adapters, turns: { soon: keysFirst, now: letIn } };
-  const runtime: SpaceRuntime = await SpaceRuntime.open(await openTabPlatform(gathered, parts), {
+  const verifier: LazyAdapters['verifier'] = async setup =>
+    (await import('./verifier.ts')).verifierInWorker(setup);
+  const parts = { courier, network, load: { ...adapters, verifier }, turns: { soon: keysFirst, now: letIn } };
+  return SpaceRuntime.open(await openTabPlatform(gathered, parts), {
     profile,
     replica: { documents: documentEngine, traced: true },
     prefersSnapshot: true,
+    startsFromCheckpoint: true,
     retriesLocks: true,
     // Otherwise the page reloads: a reader has other screens, and a new name needs a new session.
     reopensInPlace: reason => reason === 'key-changed',
     accepts: (next, previous) => next.isReader === previous.isReader && next.replicaId === previous.replicaId,
   });
-  return runtime;
 }
 
 /** Reloads as soon as everything that was typed is stored. */

@@ -13,7 +13,7 @@ export const dipMs = 900;
  * so for as long as they are shown.
  */
 export function isDip(shown: SyncStatus, next: SyncStatus): boolean {
-  if (next.verification.type === 'looking') return false;
+  if (next.verification.type === 'promised') return false;
   const [a, b] = [shown.pill, next.pill];
   if (a.type === 'together' && b.type === 'together') {
     return (b.keeping && !a.keeping) || (b.holding < a.holding && b.known === a.known);

@@ -100,7 +100,7 @@ export class GuestController {
     if (!this.#isGuest || this.#arrived !== undefined || joining) return;
     this.#isReached = true;
     this.#waits = false;
-    if (verification.type === 'looking' || this.#space.session?.mailbox?.status.isFirstFetchDone === false)
+    if (verification.type !== 'promised' && this.#space.session?.mailbox?.status.isFirstFetchDone === false)
       return;
     if (peers.some(({ state, ahead }) => state === 'connected' && ahead > 0)) return;
     this.#passEmptyPage();

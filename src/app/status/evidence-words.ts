@@ -87,12 +87,11 @@ function diskEvidence(keeping: Keeping, isProtected: boolean, isReader: boolean)
 function verificationEvidence(verification: Verification): Evidence[] {
   if (verification.type === 'verified') return [];
   const line = { key: 'proof', icon: 'disk', tone: 'calm', label: 'Not yet verified' } as const;
-  if (verification.type === 'looking')
+  if (verification.type === 'promised')
     return [
       {
         ...line,
-        sentence:
-          'You see the page as another device has it. Peerloom is checking the signed changes behind it. Then you can write.',
+        sentence: `You see the space as another device has it. Peerloom has checked ${String(verification.done)} of ${changesOf(verification.of)} behind it${verification.isStalled ? ', and waits for a device that has the rest' : ''}. Until then, this device doesn’t count as a copy.`,
       },
     ];
   if (verification.type === 'refuted')

@@ -85,7 +85,6 @@ class PlainHistory implements PageHistory {
 }
 
 export class PlainPage implements PageSession {
-  isPreview = false;
   /** Called after every change, no matter who made it. */
   onChange: () => void = () => undefined;
   readonly history = new PlainHistory();

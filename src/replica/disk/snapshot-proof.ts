@@ -14,7 +14,7 @@ import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { BatchKey, DamagedRecord, ScrubStep, StoredBatch } from '../../storage/store.ts';
 import type { Deliveries } from '../../sync/delivery-order.ts';
 import { equalBytes } from '../../base/bytes.ts';
-import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import type { DocumentId, DeviceId } from '../../base/ids.ts';
 import type { Documents, SavedDocuments } from '../documents/documents.ts';
 import type { Token } from '../effects.ts';
 
@@ -24,8 +24,14 @@ const replayBytes = 4096;
 /** How far the log behind a snapshot has been checked. */
 export type Verification =
   | { readonly type: 'verified' }
-  /** What is shown is a peer's words, with nothing of the log behind it: `preview.ts`. */
-  | { readonly type: 'looking'; readonly from: ReplicaId }
+  /** What is shown rests on a checkpoint that `signer` gave. `isStalled`: nobody is sending its history. */
+  | {
+      readonly type: 'promised';
+      readonly signer: DeviceId;
+      readonly done: number;
+      readonly of: number;
+      readonly isStalled: boolean;
+    }
   | { readonly type: 'reading' | 'replaying'; readonly done: number; readonly of: number }
   /** The log says something else: the replica is about to open again from it. */
   | { readonly type: 'refuted' };

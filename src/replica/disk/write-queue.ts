@@ -167,10 +167,13 @@ export class WriteQueue {
     this.#unsettled.push(...rows);
     this.#schedule(nowMs + this.#gatherMs);
   }
-  /** The record of a durable batch is damaged or gone. */
+  /** The record of a durable batch is damaged or gone, or was only promised. A verifier waits for the latter. */
   rewrite(batch: Batch, nowMs: number): void {
     this.#rewrites.set(batch.id, batch);
-    this.#schedule(nowMs + this.#gatherMs);
+    this.#schedule(this.#log.history?.()?.promised ? nowMs : nowMs + this.#gatherMs);
+  }
+  get isRewriting(): boolean {
+    return this.#rewrites.size > 0 || this.#inFlight.some(({ rewrites }) => rewrites.size > 0);
   }
   /** The record of where our log ends is damaged: `last` is its last durable batch. */
   rewriteHead(last: Known, nowMs: number): void {

@@ -19,7 +19,7 @@ import type { Delivered, Shelf } from '../../sync/delivery-order.ts';
 export const indexKeyBytes = 3 * 17 * 4;
 /** A batch of size class `n` has at most `sizeUnit << n` bytes. */
 const sizeUnit = 320;
-const sizeClasses = 16;
+export const sizeClasses = 16;
 
 type Log = Pick<Batch, 'replicaId' | 'incarnation'>;
 type Branches = Pick<BatchLog, 'branchNamed' | 'branchesOf' | 'forked'>;
@@ -33,6 +33,20 @@ function fillRange(numbers: Uint32Array, index: number, from: number, to: number
   for (let number = from; number < to; number++) numbers[index + number - from] = number;
   return index + to - from;
 }
+
+/** Run-length encodes the entries of an index. */
+export function writeOrder(writer: Writer, entries: Column): Writer {
+  const size = entries.length;
+  for (let from = 0, to = 0; from < size; from = to) {
+    const entry = entries[from] as number;
+    while (to < size && entries[to] === entry) to++;
+    if (to - from === 1) writer.varUint(2 * entry);
+    else writer.varUint(2 * entry + 1).varUint(to - from);
+  }
+  return writer;
+}
+
+export const sizeClassOf = ({ bytes }: Batch): number => 32 - Math.clz32(bytes.length / sizeUnit);
 
 /** A record beside the packs, with the fingerprints of `from <= place < to`. */
 interface Block {
@@ -69,12 +83,36 @@ export class BatchIndex implements Shelf {
     bytesOf(this.#key).set(key);
   }
 
-  add({ id, replicaId, incarnation, bytes }: Batch): void {
+  /** The entry of each batch. */
+  get order(): Column {
+    return this.#entries.subarray(0, this.size);
+  }
+
+  /** Adds batches whose fingerprints are unknown. Their `entries` number the logs as `logs` does. */
+  addUnknown(entries: Uint16Array, logs: readonly Log[]): void {
+    const numbers = logs.map(log => this.#numberOfLog.get(log.replicaId) ?? this.#addLog(log));
+    const renumbered = Uint32Array.from(
+      { length: sizeClasses * logs.length },
+      (_, entry) =>
+        sizeClasses * (numbers[Math.floor(entry / sizeClasses)] as number) + (entry % sizeClasses),
+    );
+    this.#reserve(Math.max(this.#high.length, this.size + entries.length));
+    const ours = this.#entries.subarray(this.size);
+    for (let at = 0; at < entries.length; at++) ours[at] = renumbered[entries[at] as number] as number;
+    this.size += entries.length;
+  }
+  /** For the index of a verifier on this device. */
+  get key(): Uint8Array {
+    return bytesOf(this.#key).slice();
+  }
+
+  add(batch: Batch): void {
+    const { id, replicaId, incarnation } = batch;
     if (this.size === this.#high.length) this.#reserve(this.size + (this.size >> 4));
     const place = this.size++;
     this.#set(place, id);
     const log = this.#numberOfLog.get(replicaId) ?? this.#addLog({ replicaId, incarnation });
-    this.#entries[place] = sizeClasses * log + 32 - Math.clz32(bytes.length / sizeUnit);
+    this.#entries[place] = sizeClasses * log + sizeClassOf(batch);
   }
 
   /** `batch`: the one with this id, if it is at hand. Where a fingerprint is unknown, its log and number decide. */
@@ -158,13 +196,7 @@ export class BatchIndex implements Shelf {
   write(writer: Writer): void {
     const { size } = this;
     writer.bytes(bytesOf(this.#key)).varUint(size).bytes(this.fingerprints(this.blocksEnd, size));
-    const entries = this.#entries;
-    for (let from = 0, to = 0; from < size; from = to) {
-      const entry = entries[from] as number;
-      while (to < size && entries[to] === entry) to++;
-      if (to - from === 1) writer.varUint(2 * entry);
-      else writer.varUint(2 * entry + 1).varUint(to - from);
-    }
+    writeOrder(writer, this.order);
   }
 
   /** Fills an index that has only its `blocks`. Returns the places of each log's batches. */

@@ -18,22 +18,26 @@ import type { Inbox } from '../log/inbox.ts';
 import type { Parts } from '../parts.ts';
 import type { Devices } from '../peers/devices.ts';
 import type { Link } from '../peers/peers.ts';
+import { planAdoption, shareCheckpoint } from './adopt-checkpoint.ts';
 import { encodeCheckpoint, restoreCheckpoint, type CheckpointExtras } from './checkpoint.ts';
-import type { History } from './history.ts';
+import { type History, wantsCheckpointField } from './history.ts';
+import type { SharedCheckpoint } from './shared-checkpoint.ts';
 
 /** The log without the calls that add to it. The history decides which batches stay in memory. */
 type LogView = Omit<
   BatchLog,
   'admit' | 'append' | 'load' | 'resume' | 'release' | 'recheckWaiting' | 'delivered'
 > & {
-  readonly delivered: Omit<DeliveryOrder, 'push' | 'useShelf'>;
+  readonly delivered: Omit<DeliveryOrder, 'push' | 'useShelf' | 'extendToShelf'>;
 };
 
 export class HistoryPort {
   readonly config: ReplicaConfig;
   readonly log: LogView;
   readonly devices: Pick<Devices, 'keyOf' | 'ownReplicas' | 'settled'>;
-  readonly writeQueue: Pick<WriteQueue, 'heads' | 'unkeptCount'> & { readonly durable: ReadonlyVectorClock };
+  readonly writeQueue: Pick<WriteQueue, 'heads' | 'unkeptCount' | 'isAtRest' | 'isRewriting'> & {
+    readonly durable: ReadonlyVectorClock;
+  };
   readonly inbox: Pick<Inbox, 'isIdle' | 'deferPack'> & { readonly packs: Readonly<Inbox['packs']> };
   readonly #parts: Parts;
 
@@ -95,6 +99,21 @@ export class HistoryPort {
     }
     loader.replay(stored, counting);
     return true;
+  }
+
+  /** See `adopt-checkpoint.ts`. */
+  shareCheckpoint(extras: CheckpointExtras): SharedCheckpoint | undefined {
+    return shareCheckpoint(this.#parts, extras);
+  }
+  planAdoption(shared: SharedCheckpoint, extras: CheckpointExtras): ReturnType<typeof planAdoption> {
+    return planAdoption(this.#parts, shared, extras);
+  }
+  /** What has waited for the logs of an adopted checkpoint goes on. */
+  adopted(): void {
+    const { admission, delivery } = this.#parts;
+    admission.release();
+    this.releaseWaiting();
+    for (const { peer, clock } of this.links()) if (peer !== undefined) delivery.acknowledged(peer, clock);
   }
 
   isOfThisKey({ keyHash }: Pick<SpaceState, 'keyHash'>): boolean {
@@ -171,6 +190,11 @@ export class HistoryPort {
   }
   takesPacks({ peer }: Link): boolean {
     return peer !== undefined && this.#parts.peerNetwork?.presence.fieldOf(peer, 'packs') === true;
+  }
+  wantsCheckpoint({ peer }: Link): boolean {
+    return (
+      peer !== undefined && this.#parts.peerNetwork?.presence.fieldOf(peer, wantsCheckpointField) === true
+    );
   }
   send({ linkId }: Link, bytes: Uint8Array): void {
     this.#parts.output.emit({ type: 'send', linkId, lane: 'data', bytes });

@@ -5,6 +5,7 @@
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { MerkleTree } from '../../sync/merkle-tree.ts';
+import type { Verification } from '../disk/snapshot-proof.ts';
 import type { SavedDocuments } from '../documents/documents.ts';
 import type { Link } from '../peers/peers.ts';
 import type { Item } from '../../sync/packs/items.ts';
@@ -17,6 +18,12 @@ export const longLogBatches = 1024;
 export const checkpointVersion = 3;
 /** The first byte of a message about inner signatures. */
 export const signaturesMessage = 21;
+/** The first byte of a piece of a shared checkpoint. */
+export const checkpointMessage = 22;
+/** The presence field of a guest that would start from one. */
+export const wantsCheckpointField = 'wantsCheckpoint';
+/** The key, among the packs, of the note that this disk has started from one and has not verified it. */
+export const unverifiedKey = '03';
 
 /** The documents after the first `count` batches in the order of delivery. */
 export interface Prefix {
@@ -44,6 +51,10 @@ export type SignatureSource = (run: readonly Batch[]) => Promise<Uint8Array | un
 
 export interface History {
   readonly summary: DiskSummary;
+  /** Defined while the replica runs on a shared checkpoint whose history it has not verified. */
+  readonly promised: { readonly verification: Verification; answerEnded(link: Link): void } | undefined;
+  /** The pieces of a signed checkpoint for a guest. None if this replica cannot make one now, or `accepts` refuses its clock. */
+  share(accepts?: (clock: ReadonlyVectorClock) => boolean): Promise<Uint8Array[]>;
   /** `longLogBatches`, or less in a simulation. */
   readonly unit: number;
   /** Asked for inner signatures that no peer has given. */

@@ -2,6 +2,7 @@
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { isInRange, rangesOf, signaturesKeyOf, type Range } from '../../sync/packs/key.ts';
+import { unverifiedKey } from './history.ts';
 
 type Position = Pick<Batch, 'replicaId' | 'sequence'>;
 type Entry = Range & { readonly key: string };
@@ -14,6 +15,7 @@ export class PackDirectory {
   readonly damaged = new Set<string>();
   /** Those of them that lacked inner signatures, so that their batches were never acknowledged. */
   readonly damagedUnsigned = new Set<string>();
+  hasUnverifiedNote = false;
   /** Grows with every change. */
   version = 0;
   readonly #byLog = new Map<ReplicaId, Entry[]>();
@@ -22,6 +24,7 @@ export class PackDirectory {
   /** `keys`: all that the store has now. Other tabs add packs too. */
   merge(keys: readonly string[]): void {
     const all = new Set(keys);
+    this.hasUnverifiedNote = all.has(unverifiedKey);
     for (const key of keys) if (!this.damaged.has(key)) this.add(key, all.has(signaturesKeyOf(key)));
   }
 

@@ -21,6 +21,8 @@ export interface SummaryContext {
   readonly port: HistoryPort;
   readonly directory: PackDirectory;
   readonly isCompacted: () => boolean;
+  /** For each log with promised batches, the first of them. */
+  readonly promisedFrom: () => ReadonlyVectorClock | undefined;
   /** Packs are adding to the log, or its index is still loading. */
   readonly isReceiving: () => boolean;
   /** A linked peer compares Merkle roots only. */
@@ -93,8 +95,8 @@ export class Summary implements DiskSummary {
   }
 
   get #current() {
-    const { port, directory, isCompacted } = this.#context;
-    const key = [this.count, port.log.splits, directory.version, isCompacted()].join();
+    const { port, directory, isCompacted, promisedFrom } = this.#context;
+    const key = [this.count, port.log.splits, directory.version, isCompacted(), promisedFrom()?.size].join();
     if (this.#cache?.key !== key) {
       const root = port.config.crypto.hashParts(
         'peerloom/heads',
@@ -109,13 +111,14 @@ export class Summary implements DiskSummary {
     return { root, hash: stateHash(this.#context.port.config.crypto, clock, root) };
   }
 
-  /** Each log up to its first pack that lacks signatures. */
+  /** Each log up to its first pack that lacks signatures, or its first promised batch. */
   #signedClock(): ReadonlyVectorClock {
-    const { port, directory, isCompacted } = this.#context;
+    const { port, directory, isCompacted, promisedFrom } = this.#context;
     const { durable } = port.writeQueue;
-    if (directory.unsigned.size + directory.damagedUnsigned.size === 0 || isCompacted()) return durable;
-    const ends = new Map<string, number>();
-    for (const key of [...directory.unsigned, ...directory.damagedUnsigned])
+    const unsigned = isCompacted() ? [] : [...directory.unsigned, ...directory.damagedUnsigned];
+    if (unsigned.length === 0 && promisedFrom() === undefined) return durable;
+    const ends = new Map(promisedFrom());
+    for (const key of unsigned)
       for (const { replicaId, from } of directory.packs.get(key) ?? rangesOf(key))
         ends.set(replicaId, Math.min(from, ends.get(replicaId) ?? Infinity));
     const clock = new Map(durable);

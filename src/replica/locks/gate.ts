@@ -264,7 +264,7 @@ export class Gate {
   ): Batch[] {
     this.#aside = new Aside();
     this.leftovers.length = 0;
-    for (const { replicaId, deviceKey } of authors) this.#certify(replicaId, deviceKey);
+    for (const { replicaId, deviceKey } of authors) this.certify(replicaId, deviceKey);
     for (const batch of batches) this.setAside(batch);
     const here = new Set(batches.map(({ id }) => id));
     return this.release(id => here.has(id) || has(id)).map(({ batch }) => batch);
@@ -320,7 +320,7 @@ export class Gate {
   note(batch: Batch): void {
     if (batch.body.type === 'operations') return;
     if (batch.body.type === 'certificate') {
-      this.#certify(batch.replicaId, batch.body.deviceKey);
+      this.certify(batch.replicaId, batch.body.deviceKey);
       const device = toHex(batch.body.deviceKey);
       if (this.#access.writers.has(device))
         this.#generations.set(device, Math.max(generationOf(batch), this.#generations.get(device) ?? 0));
@@ -349,7 +349,8 @@ export class Gate {
     return this.#access !== before;
   }
 
-  #certify(replicaId: ReplicaId, deviceKey: Uint8Array): void {
+  /** The replica id must have been checked against the key. */
+  certify(replicaId: ReplicaId, deviceKey: Uint8Array): void {
     if (this.#authors.has(replicaId)) return;
     const device = toHex(deviceKey);
     // Certificates cost nothing under a lock, and a reader could send them without end.

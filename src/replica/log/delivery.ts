@@ -219,16 +219,23 @@ export class Delivery {
   catchUp(): void {
     if (!this.#isOutdated || this.#context.isReading()) return;
     this.#isOutdated = false;
-    const { output, log, own } = this.#context;
-    const before = new Map<DocumentId, string>();
-    const values = [...this.#documents.documentIds()];
-    for (const id of this.#documents.textIds()) before.set(id, this.#documents.text(id).toString());
+    const { log } = this.#context;
     const documents = this.newDocuments();
     const prefix = this.#context.forkPrefix();
     const refusal = prefix && documents.restore(prefix.documents);
     assert(refusal === undefined, 'saved documents can be restored');
     for (let place = prefix?.count ?? 0; place < log.delivered.length; place++)
       this.#replay(documents, log.delivered.at(place) as Batch);
+    this.replaceDocuments(documents);
+  }
+
+  /** `later`: delivered batches that `documents` lack. Nothing may be pending. */
+  replaceDocuments(documents: Documents, later: readonly Batch[] = []): void {
+    const { output, log, own } = this.#context;
+    const before = new Map<DocumentId, string>();
+    const values = [...this.#documents.documentIds()];
+    for (const id of this.#documents.textIds()) before.set(id, this.#documents.text(id).toString());
+    for (const batch of later) this.#replay(documents, batch);
     documents.goOnAt(log.tailOf(own.name)?.nextCounter ?? 0);
     this.#documents = documents;
     for (const id of new Set([...before.keys(), ...documents.textIds()])) {

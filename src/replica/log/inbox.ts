@@ -14,6 +14,7 @@ import { certificateHolds } from '../../sync/certificate.ts';
 import type { ReplicaConfig } from '../config.ts';
 import type { Effect, Token } from '../effects.ts';
 import { packsQueuedMax } from '../../base/limits.ts';
+import { checkpointMessage } from '../history/history.ts';
 
 /** Bytes whose signatures may be under way before further batches are dropped. */
 export const verifyingBytesMax = 8 * 1024 * 1024;
@@ -75,7 +76,7 @@ export interface ReceivedPack {
 }
 
 export class Inbox {
-  /** The replica's `History` takes them from here, the oldest first. */
+  /** The replica's `History` takes them from here, the oldest first. Pieces of a checkpoint queue here too. */
   readonly packs: ReceivedPack[] = [];
   readonly #context: InboxContext;
   readonly #verifying = new Map<Token, { readonly received: Received; readonly group: Group }>();
@@ -108,7 +109,7 @@ export class Inbox {
   receive(batches: readonly Uint8Array[], from: ReplicaId): readonly (Batch | undefined)[] {
     const group: Group = { left: 0, sound: [] };
     return batches.map(bytes => {
-      if (isPack(bytes) && this.#context.config.packs === true) {
+      if ((isPack(bytes) || bytes[0] === checkpointMessage) && this.#context.config.packs === true) {
         const { length } = this.packs;
         if (length < packsQueuedMax && this.verifyingBytes - length * packWeightBytes < verifyingBytesMax)
           this.packs.push({ bytes: bytes.slice(), from });
@@ -168,7 +169,7 @@ export class Inbox {
     const { config, log, refuse, isLost } = this.#context;
     if (batch.spaceId !== config.keys.spaceId) refuse('batch: another space', from);
     else if ((log.has(batch.id, batch) && !isLost(batch)) || log.isWaiting(batch.id)) return;
-    else if (config.gate?.isAside(batch.id) === true) return;
+    else if (config.gate?.isAside(batch.id) === true && !isLost(batch)) return;
     else if (this.#verifyingBytes + batch.bytes.length > verifyingBytesMax) refuse('batch: overflow', from);
     else if (
       batch.body.type === 'certificate' &&

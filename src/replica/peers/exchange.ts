@@ -17,13 +17,13 @@ import type { Batch } from '../../sync/batch.ts';
 import { decodeBundle, isBundle } from '../../sync/bundle.ts';
 import { decodeSyncMessage, encodeSyncMessage, type SyncMessage } from '../../sync/messages.ts';
 import { Acknowledgements } from './acknowledgements.ts';
+import { answerLook } from './preview.ts';
 import { Requests } from './requests.ts';
 import { WallClocks } from './wall-clocks.ts';
 import { Comparison } from './comparison.ts';
 import type { Push, Token } from '../effects.ts';
 import { inMessages } from './answers.ts';
 import { LinkTable } from './link-table.ts';
-import { PreviewExchange } from './preview.ts';
 import type { Link } from './peers.ts';
 import { Bundler } from './bundler.ts';
 import type { ExchangeContext, Send } from './exchange-context.ts';
@@ -34,7 +34,6 @@ import { signaturesMessage } from '../history/history.ts';
 export class Exchange {
   readonly #context: ExchangeContext;
   readonly linkTable: LinkTable;
-  readonly looking: PreviewExchange;
   readonly bundler: Bundler;
   readonly presence: PresenceExchange;
   readonly pushes: Pushes;
@@ -52,13 +51,11 @@ export class Exchange {
         for (const batches of inMessages(context.records().map(({ batch }) => batch.bytes)))
           this.#send(link, 'data', { type: 'records', batches });
         this.#acknowledgements.sayClock(link, true);
-        this.looking.greeted(link);
         this.presence.sendTo(link);
       },
       forget: linkId => this.#requests.forget(linkId),
       peerDown: peer => this.presence.notices.linkDown(peer),
       linkDown: link => {
-        this.looking.linkDown(link);
         this.bundler.forget(link.linkId);
         this.#requests.linkDown(link.linkId);
       },
@@ -73,16 +70,6 @@ export class Exchange {
     );
     const parts = { ...context, links, peers, upByPeer };
     const sendData = (link: Link, message: SyncMessage) => this.#send(link, 'data', message);
-    this.looking = new PreviewExchange({
-      ...parts,
-      sendData,
-      nowMs: () => context.nowMs(),
-      textOf: documentId => context.textOf(documentId),
-      changed: documentId => {
-        context.emit({ type: 'look-changed', documentId });
-        context.emit({ type: 'status-changed' });
-      },
-    });
     const give = (link: Link, places: readonly number[], given = (): void => undefined): void => {
       const history = context.history?.();
       if (history !== undefined) history.give(link, places, given);
@@ -98,7 +85,6 @@ export class Exchange {
       ...parts,
       sendData,
       give,
-      wordsAloneUntilMs: lacked => this.looking.wordsAloneUntilMs(lacked),
       came: (link, id) => this.#comparison.came(link, id),
       walk: link => this.#comparison.walk(link),
     });
@@ -244,6 +230,7 @@ export class Exchange {
         break;
       case 'end':
         this.#requests.answerEnded(link, message.more);
+        this.#context.history?.()?.promised?.answerEnded(link);
         break;
       case 'presence':
         this.#wallClocks.said(link, this.presence.receive(peer, message.update));
@@ -257,11 +244,13 @@ export class Exchange {
       case 'want':
         this.#comparison.give(link, message.keys);
         break;
-      case 'look':
-        this.looking.lookCame(link, message.documentId);
+      case 'look': {
+        const shown = answerLook(this.#context, link, message.documentId);
+        if (shown !== undefined) this.#send(link, 'data', shown);
         break;
+      }
       case 'shown':
-        this.looking.shownCame(link, message);
+        this.#context.refuse('shown: not asked', peer);
         break;
       default:
         assertNever(message);

@@ -38,8 +38,6 @@ export interface RequestsContext {
   readonly links: ReadonlyMap<LinkId, Link>;
   readonly upByPeer: ReadonlyMap<ReplicaId, Link>;
   nowMs(): number;
-  /** Until when the log waits for a first look, if this many batches are missing: `preview.ts`. */
-  wordsAloneUntilMs(lacked: number): number;
   sendData(link: Link, message: SyncMessage): void;
   /** As `History.give`. */
   give(link: Link, places: readonly number[], given: () => void): void;
@@ -109,13 +107,7 @@ export class Requests {
 
   /** A clock has come. `first`: the first whole one since the link came up. */
   clockCame(link: Link, first: boolean): void {
-    const lacked = this.lacks(link);
-    if (lacked === 0) return;
-    const wordsUntilMs = this.#context.wordsAloneUntilMs(lacked);
-    if (this.#context.nowMs() < wordsUntilMs) {
-      link.askAtMs ??= wordsUntilMs;
-      return;
-    }
+    if (this.lacks(link) === 0) return;
     // Its author is pushing it to us right now, so we need not ask a third peer.
     if (first || this.#authorIsAway(link)) this.#ask(link);
     else link.askAtMs ??= this.#context.nowMs() + graceMs;

@@ -39,7 +39,6 @@ export async function openTabPlatform(world: LocksWorld, tab: TabProcess): Promi
         enter: room => {
           const view = tab.view as TabView;
           room.onNetworkReady(PeerNetwork);
-          tab.onNetworkReady();
           network.mesh.renew(() => Promise.resolve(new LossyMesh(world, view, room)));
         },
       },

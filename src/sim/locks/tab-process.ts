@@ -10,7 +10,7 @@ import { lineOf } from '../sync/replica-process.ts';
 import type { Booker } from './booker.ts';
 import type { LocksNode, LocksWorld } from './locks-world.ts';
 import { openTabPlatform } from './tab-platform.ts';
-import { marksPage, TabView } from './tab-view.ts';
+import { TabView } from './tab-view.ts';
 
 const answerWithinMs = 3000;
 
@@ -118,9 +118,6 @@ export class TabProcess {
     view.hasMoved = isByRuntime && view.isMoving;
     this.view = undefined;
     this.#world.watch.stopped(view, ending);
-  }
-  onNetworkReady(): void {
-    this.#runtime?.driver.requestPreview(marksPage);
   }
 
   #onEffect(effect: Shown): void {

@@ -420,7 +420,6 @@ export class ReplicaProcess implements Process {
         this.#reopen();
         break;
       case 'document-changed':
-      case 'look-changed':
       case 'lock-came':
       case 'access-changed':
       case 'presence-changed':

@@ -46,6 +46,8 @@ export class VirtualDevice {
   runtime!: SpaceRuntime;
   /** It meets nobody and uploads nothing. */
   isProbe = false;
+  /** As the app does. */
+  startsFromCheckpoint = false;
   device: Device;
   #link: SpaceLink;
   protected readonly world: VirtualWorld;
@@ -123,6 +125,7 @@ export class VirtualDevice {
       profile: { name: this.name, colour: 1 },
       replica: { documents: documentEngine },
       reopensInPlace: () => true,
+      startsFromCheckpoint: this.startsFromCheckpoint,
     });
     await this.runtime.start();
     return this.runtime;

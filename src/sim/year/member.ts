@@ -28,6 +28,7 @@ export class Member extends VirtualDevice {
   persons!: PersonBook;
   restoredMs: number | undefined;
   acceptsOffers = true;
+  override startsFromCheckpoint = true;
   usedMs = 0;
   isOpen = false;
   /** The host has lost its folder during this visit. */

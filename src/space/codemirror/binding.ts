@@ -8,7 +8,6 @@
  */
 import {
   Annotation,
-  Compartment,
   EditorState,
   Facet,
   StateEffect,
@@ -88,19 +87,13 @@ function reportSelectionTo(page: BoundText): Extension {
 /** Missing if a view has ended and its state is only the text: see steady-view.ts. */
 const isBound = Facet.define<true, boolean>({ combine: values => values.length > 0 });
 
-const writable = new Compartment();
-/** The second is for code that asks nobody, such as the box of a checklist. */
-const writableOn = (page: BoundText): Extension =>
-  page.isPreview ? [EditorState.readOnly.of(true), EditorState.changeFilter.of(isReported)] : [];
-
 /**
- * What an editor's state knows of its page: whether the person may write, and what is held back.
+ * What an editor's state knows of its page: what is held back.
  */
 export const boundTo = (page: BoundText): Extension => [
   isBound.of(true),
   heldChanges,
   composition,
-  writable.of(writableOn(page)),
   reportSelectionTo(page),
 ];
 
@@ -126,7 +119,6 @@ function show(
   const effects: StateEffect<unknown>[] = [setHeld.of(held), setCursors.of(cursorsOf(page, held))];
   if (author !== undefined)
     effects.push(markFresh.of({ changes, colour: author.colour, now: performance.now() }));
-  if (view.state.readOnly !== page.isPreview) effects.push(writable.reconfigure(writableOn(page)));
   const height = view.contentHeight;
   view.dispatch({
     changes,

@@ -14,11 +14,6 @@ export interface RemoteCursor {
 export interface BoundText {
   /** The whole text now. */
   text(): string;
-  /**
-   * Somebody's words, to be read before the log is here. After each change the editor checks this
-   * again.
-   */
-  readonly isPreview: boolean;
   /** The latest changes came in a pack of old history, and more may follow at once. */
   readonly isUnpacking?: boolean;
   /**

@@ -36,13 +36,13 @@ const joinedAtOnce = 1024;
  * is short or damaged, or a fork is known, which renames operations. `progress`: from 0 to 1.
  */
 export async function readDigest(
-  { platform, replica, keys }: SpaceRuntime,
+  { platform, driver, replica, keys }: SpaceRuntime,
   generation: number,
   progress: (share: number) => void,
 ): Promise<{ readonly digest: Digest; readonly rest: DiskLog } | undefined> {
   if (replica.history === undefined || replica.forkedDevices.size > 0) return undefined;
   await replica.loadIndex();
-  const reader = new LogReader(replica);
+  const reader = await LogReader.open(driver, replica);
   const { log } = reader;
   const size = [...log.clock.keys()]
     .map(name => log.placeIn(name, 0))

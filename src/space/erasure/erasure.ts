@@ -100,10 +100,14 @@ export class Erasure {
     const { check } = await this.#load();
     await until(driver, () => driver.isAtRest || driver.failure !== undefined);
     if (driver.failure !== undefined || driver.isClosed) return 'not-kept';
-    return (
-      (await check(this.#runtime, share => (this.progress = share / 2))) ??
-      (this.#isSteady ? undefined : 'moving')
+    const { replica } = driver;
+    const refusal = await check(this.#runtime, share => (this.progress = share / 2)).catch(
+      (error: unknown) => {
+        if (driver.replica === replica && !driver.isClosed) throw error;
+        return driver.isClosed ? ('not-kept' as const) : ('moving' as const);
+      },
     );
+    return refusal ?? (this.#isSteady ? undefined : 'moving');
   }
   get #mayErase(): boolean {
     return this.#locks.admins.isOwn && this.#locks.state.role === 'writer' && !this.#locks.isShutOut;

@@ -135,7 +135,7 @@ export function keepUnmerged(
   });
 }
 
-function stringsIn(edits: readonly EditEntry[]): string {
+export function stringsIn(edits: readonly EditEntry[]): string {
   const values = edits.flatMap(({ ops }) =>
     ops.map((op): unknown =>
       'value' in op ? op.value : 'values' in op ? op.values : 'text' in op && op.text,

@@ -1,4 +1,5 @@
 /** What the background jobs of a long log share. */
+import type { ReplicaId } from '../../base/ids.ts';
 import type { History } from '../../replica/history/history.ts';
 import type { Summary } from '../../replica/history/summary.ts';
 import type { HistoryPort } from '../../replica/history/history-port.ts';
@@ -6,6 +7,7 @@ import type { Link } from '../../replica/peers/peers.ts';
 import type { StoreTransaction } from '../../storage/store.ts';
 import { signedMessage, type Batch } from '../../sync/batch.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import type { PromisedHistory } from './guest/promised-history.ts';
 import type { StoredLog } from './stored-log.ts';
 import { joinChanges } from './join-changes.ts';
 
@@ -14,9 +16,12 @@ const retryMs = 10_000;
 
 export interface SharedState extends Pick<
   History,
-  'isCompacted' | 'isLost' | 'loadIndex' | 'signatureSource'
+  'isCompacted' | 'isLost' | 'loadIndex' | 'signatureSource' | 'share'
 > {
   readonly port: HistoryPort;
+  promised: PromisedHistory | undefined;
+  /** A piece of a shared checkpoint has come. */
+  takePiece(piece: Uint8Array, from: ReplicaId): Promise<void>;
   readonly log: StoredLog;
   readonly summary: Summary;
   /** `longLogBatches`, or less in a simulation. */
@@ -83,17 +88,19 @@ export class Context {
   }
 
   verify(deviceKey: Uint8Array, { id, signature }: Pick<Batch, 'id' | 'signature'>): Promise<boolean> {
-    const message = signedMessage(id);
+    return this.verifyMessage(deviceKey, signedMessage(id), signature);
+  }
+  verifyMessage(deviceKey: Uint8Array, message: Uint8Array, signature: Uint8Array): Promise<boolean> {
     return new Promise(resolve =>
       this.runtime.platform.verify({ type: 'verify', token: 0, deviceKey, signature, message }, resolve),
     );
   }
 
   /** Rejects if the disk refuses, and then nothing has changed. */
-  commit(transaction: Omit<StoreTransaction, 'durability'>): Promise<void> {
+  commit(transaction: Partial<StoreTransaction>): Promise<void> {
     return new Promise((resolve, reject) => {
       if (!this.isOpen) throw new Error('the space is closed');
-      this.runtime.driver.store({ ...transaction, durability: 'strict' }, result => {
+      this.runtime.driver.store({ durability: 'strict', ...transaction }, result => {
         if (result.ok) resolve();
         else reject(new Error(`the disk refuses: ${result.reason}`, { cause: result.cause }));
         this.flush();

@@ -1,6 +1,7 @@
 /** Checks the packs that peers and files bring, and hands their batches to the log (PACK1, PACK3). */
 import type { ReplicaId } from '../../base/ids.ts';
 import { packBatchesMax } from '../../base/limits.ts';
+import { checkpointMessage } from '../../replica/history/history.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { certificateHolds } from '../../sync/certificate.ts';
 import { decodePack, encodePack, proofsIn, runsIn } from '../../sync/packs/pack.ts';
@@ -23,12 +24,14 @@ export async function takeNextPack(context: Context): Promise<boolean> {
   return true;
 }
 
-/** Undefined if it is refused. */
+/** Undefined if it is refused, or belongs to a guest's checkpoint. */
 export async function takePack(
   context: Context,
   bytes: Uint8Array,
   from: ReplicaId,
 ): Promise<TakenPack | undefined> {
+  if (bytes[0] === checkpointMessage) return context.state.takePiece(bytes, from).then(() => undefined);
+  if ((await context.state.promised?.takePack(context, bytes)) === true) return undefined;
   const taken = await take(context, bytes, from);
   if (typeof taken !== 'string') return taken;
   context.state.port.refuse(`pack: ${taken}`, from);

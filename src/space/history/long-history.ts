@@ -1,5 +1,6 @@
 /** The history of one replica with a long log: its state, and when each background job runs. */
-import type { DocumentId } from '../../base/ids.ts';
+import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { BatchIndex, indexKeyBytes } from '../../replica/history/batch-index.ts';
 import { isRecord } from '../../replica/history/checkpoint.ts';
 import {
@@ -7,9 +8,11 @@ import {
   type History,
   type Prefix,
   type SignatureSource,
+  unverifiedKey,
 } from '../../replica/history/history.ts';
 import type { PackDirectory } from '../../replica/history/pack-directory.ts';
 import { Segments } from '../../replica/history/segments.ts';
+import { addPiece } from '../../replica/history/shared-checkpoint.ts';
 import { Summary } from '../../replica/history/summary.ts';
 import type { HistoryPort } from '../../replica/history/history-port.ts';
 import type { Link } from '../../replica/peers/peers.ts';
@@ -19,10 +22,14 @@ import { span } from '../../sync/numbers.ts';
 import { itemsOf, type Item, type TakenPack } from '../../sync/packs/items.ts';
 import type { Platform } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
-import { until } from '../until.ts';
+import { until, within } from '../until.ts';
 import { compact, dropSignatures, hasFormerFounderCompacted, isFounder, isRecordOf } from './compaction.ts';
 import { Context } from './context.ts';
 import { readPredecessors, replayPrefix } from './fork-replay.ts';
+import type { PromisedHistory } from './guest/promised-history.ts';
+import { salvage } from './guest/salvage.ts';
+import { signCheckpoint, startFrom } from './guest/start.ts';
+import { decodeUnverifiedNote } from './guest/unverified-note.ts';
 import { IndexBlocks } from './index-blocks.ts';
 import { takeNextPack, takePack } from './intake.ts';
 import { Packer } from './packer.ts';
@@ -60,6 +67,12 @@ export class LongHistory implements History {
   readonly unit: number;
   readonly index: BatchIndex;
   readonly segments: Segments;
+  promised: PromisedHistory | undefined;
+  /** By sender, the pieces of a shared checkpoint so far. */
+  readonly #pieces = new Map<ReplicaId, Uint8Array[]>();
+  /** A shared checkpoint is being stored, which none of our own may replace. */
+  #isAdopting = false;
+  #mayNeedSalvage = false;
   signatureSource: SignatureSource | undefined;
   readonly records: Batch[] = [];
   readonly caches = new Map<DocumentId, Uint8Array>();
@@ -98,8 +111,11 @@ export class LongHistory implements History {
       port,
       directory,
       isCompacted: () => this.isCompacted,
+      promisedFrom: () => this.promised?.firsts,
       isReceiving: () =>
-        this.index.loadedFrom > 0 || port.config.clock.monotonicMs() - this.#busyMs < treeAfterMs,
+        this.promised !== undefined ||
+        this.index.loadedFrom > 0 ||
+        port.config.clock.monotonicMs() - this.#busyMs < treeAfterMs,
       needsMerkleRoot: () =>
         this.summary.count < this.unit || port.links().some(link => !port.takesPacks(link)),
     });
@@ -110,6 +126,7 @@ export class LongHistory implements History {
   run(runtime: SpaceRuntime): void {
     const isFirst = this.#jobs === undefined;
     const { context, sender, signatures } = (this.#jobs ??= jobsOf(new Context(this, runtime), this.index));
+    if (isFirst) this.#mayNeedSalvage = this.promised === undefined && this.log.directory.hasUnverifiedNote;
     const hasPacks = this.port.inbox.packs.length > 0;
     const { delivered } = this.port.log;
     if (isFirst || (delivered.length > this.#length && delivered.at(-1)?.pack)) this.#busyMs = context.nowMs;
@@ -127,13 +144,16 @@ export class LongHistory implements History {
       context.run('compacting', () => this.compact().then(() => false));
     // Another tab may have packed before this history began.
     if (isFirst) context.run('listing', () => this.log.refresh().then(() => false));
+    this.promised?.run(context);
+    if (this.#mayNeedSalvage) context.run('salvaging', () => this.#salvage());
     if (hasPacks) context.run('unpacking', () => takeNextPack(context));
     if (sender.isDue) context.run('sending', () => sender.step());
     if (signatures.requests.size > 0) context.run('sending signatures', () => signatures.answerNext());
   }
 
   tick(isClosing = false): void {
-    if (this.#jobs === undefined) return;
+    // While history is promised, the disk keeps the shared checkpoint, and nothing can be read back.
+    if (this.#jobs === undefined || this.promised !== undefined || this.#isAdopting) return;
     const { context, packer, scrubber, signatures, blocks } = this.#jobs;
     const { port, log, summary } = this;
     const { packs, unsigned, damaged } = log.directory;
@@ -186,6 +206,10 @@ export class LongHistory implements History {
       // A lock may have cut it off when the pack's signatures were fetched.
       if (!isSigned(batch)) log.directory.setSigned(batch.pack.key, false);
     }
+    if (isRepair && this.promised !== undefined) {
+      this.promised.stored();
+      return;
+    }
     if (isRepair) {
       log.lost.delete(this.port.log.delivered.placeOf(batch.id, batch) ?? -1);
       this.index.learn(batch);
@@ -220,6 +244,7 @@ export class LongHistory implements History {
     return [...this.log.lost].some(place => from <= place && place < to);
   }
   isLost(batch: Batch): boolean {
+    if (this.promised !== undefined) return this.promised.lacks(batch);
     return (
       this.log.lost.size > 0 && this.log.lost.has(this.port.log.delivered.placeOf(batch.id, batch) ?? -1)
     );
@@ -250,6 +275,7 @@ export class LongHistory implements History {
   }
 
   readFurther(): boolean {
+    if (this.promised !== undefined) return true;
     const { heldFrom, length } = this.port.log.delivered;
     const limit = Math.max(0, length - recalledBatchesMax);
     if (heldFrom <= limit || this.#jobs?.context.isOpen === false) return false;
@@ -272,11 +298,55 @@ export class LongHistory implements History {
 
   async readSome(places: readonly number[]): Promise<(Batch | undefined)[]> {
     const some = this.log.slice(places);
+    if (some.some(place => this.promised?.has(place))) throw new Error('the history is not verified yet');
     if (some.some(place => this.port.log.delivered.at(place) === undefined)) {
       await this.loadIndex();
       if (this.#jobs?.context.isOpen === false) throw new Error('the replica is closed');
     }
     return this.log.readEach(some);
+  }
+
+  // ── Guests ────────────────────────────────────────────────────────────────────────────────────────────────
+
+  share(accepts?: (clock: ReadonlyVectorClock) => boolean): Promise<Uint8Array[]> {
+    return signCheckpoint(this.#context, this, accepts);
+  }
+
+  async takePiece(piece: Uint8Array, from: ReplicaId): Promise<void> {
+    const { runtime } = this.#context;
+    if (!runtime.wantsCheckpoint || this.#isAdopting) return;
+    const pieces = this.#pieces.get(from) ?? [];
+    this.#pieces.set(from, pieces);
+    const signed = addPiece(pieces, piece);
+    if (signed === undefined) return;
+    this.#isAdopting = true;
+    try {
+      const refusal = await startFrom(this.#context, this, signed, promised => {
+        this.promised = promised;
+        this.summary.count = this.index.size;
+        this.summary.building = undefined;
+      });
+      if (refusal !== undefined) this.port.refuse(`checkpoint: ${refusal}`, from);
+    } finally {
+      this.#isAdopting = false;
+      this.#pieces.clear();
+    }
+  }
+
+  /** Resolves once all promised history that has come is stored and verified. */
+  async verifyStored(): Promise<void> {
+    const context = this.#context;
+    const { driver, platform } = context.runtime;
+    await within(platform, repairEveryMs, driver, () => !this.port.writeQueue.isRewriting);
+    await this.promised?.advance(context);
+  }
+
+  async #salvage(): Promise<boolean> {
+    const [bytes = new Uint8Array()] = await this.log.disk.readPacks([unverifiedKey]);
+    const note = decodeUnverifiedNote(bytes);
+    if (note.ok) await salvage(this.#context, note.value);
+    this.#mayNeedSalvage = false;
+    return false;
   }
 
   // ── Forks ─────────────────────────────────────────────────────────────────────────────────────────────────
@@ -285,11 +355,11 @@ export class LongHistory implements History {
     const isReady = this.forkPrefix ? this.#forkPlaces.has(place) : this.port.log.delivered.isWhole;
     if (isReady || this.forkPrefix) return isReady;
     this.#forkPlaces.add(place);
-    this.#jobs?.context.run('forking', () => this.#fork());
+    if (this.promised === undefined) this.#jobs?.context.run('forking', () => this.#fork());
     return false;
   }
   get isPreparingFork(): boolean {
-    return this.#forkPlaces.size > 0 && !this.#hasForkFailed;
+    return this.#forkPlaces.size > 0 && !this.#hasForkFailed && this.promised === undefined;
   }
 
   async #fork(): Promise<boolean> {

@@ -4,6 +4,7 @@ import type { SpaceState } from '../../replica/disk/snapshot.ts';
 import { isCheckpoint, blocksOf } from '../../replica/history/checkpoint.ts';
 import { checkpointVersion } from '../../replica/history/history.ts';
 import { PackDirectory } from '../../replica/history/pack-directory.ts';
+import { decodeShared, sharedCheckpointVersion } from '../../replica/history/shared-checkpoint.ts';
 import { openWithHistory, type openReplica } from '../../replica/open-replica.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { PackReader, Snapshot, StoredSpace, StoreTransaction } from '../../storage/store.ts';
@@ -12,6 +13,7 @@ import { nobleCrypto } from '../../sync/crypto.ts';
 import { decodePack } from '../../sync/packs/pack.ts';
 import type { Platform } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { PromisedHistory } from './guest/promised-history.ts';
 import { LongHistory } from './long-history.ts';
 import { readPack } from './stored-log.ts';
 
@@ -67,8 +69,10 @@ export class HistoryEngine {
     readsBlocks = true,
   ): Promise<Resumer | undefined> {
     const { snapshot } = read;
-    if (snapshot === undefined || !isCheckpoint(snapshot.state) || read.damaged.length > 0) return undefined;
-    const { keys, areNeeded } = blocksOf(snapshot.state);
+    const isShared = snapshot?.state[0] === sharedCheckpointVersion;
+    if (snapshot === undefined || !(isShared || isCheckpoint(snapshot.state)) || read.damaged.length > 0)
+      return undefined;
+    const { keys, areNeeded } = isShared ? { keys: [], areNeeded: false } : blocksOf(snapshot.state);
     const records = readsBlocks || areNeeded ? await this.#reader.readPacks(keys) : undefined;
     const blocks = records && new Map(keys.map((key, at) => [key, records[at]]));
     const { directory, packed } = await this.#unpack(read, snapshot);
@@ -79,7 +83,9 @@ export class HistoryEngine {
       try {
         return openWithHistory(config, stored, incarnationMin, port => {
           const history = new LongHistory(port, platform, this.#reader, directory);
-          const state = port.restoreCheckpoint(snapshot.state, history, blocks);
+          const state = isShared
+            ? restoreShared(history, snapshot.state)
+            : port.restoreCheckpoint(snapshot.state, history, blocks);
           if (state === undefined || isErased(history, state)) throw new UnusableCheckpoint();
           history.summary.count = history.index.size;
           // What waits is a fork, which renames what the checkpoint holds, or lacks a dependency.
@@ -132,6 +138,17 @@ export class HistoryEngine {
   }
 }
 
+/** Its signatures were checked before it was stored. */
+function restoreShared(history: LongHistory, signed: Uint8Array): SpaceState | undefined {
+  const { port, index } = history;
+  const shared = decodeShared(nobleCrypto, port.config.keys.spaceId, signed);
+  if (!shared.ok) return undefined;
+  const adopt = port.planAdoption(shared.value, history);
+  if (typeof adopt === 'string') return undefined;
+  history.promised = new PromisedHistory(port, index, shared.value, signed, adopt());
+  return shared.value.state;
+}
+
 function addReceived({ directory, packed }: Unpacked, journal: readonly StoreTransaction[]): void {
   // The batches of our own packs are among the single records too, with their signatures.
   const received = journal.filter(transaction => transaction.packed === undefined);
@@ -144,9 +161,11 @@ function addReceived({ directory, packed }: Unpacked, journal: readonly StoreTra
 }
 
 /** Whether a move may have deleted batches of this checkpoint (ERASE12). It deletes all old packs at once. */
-function isErased({ port, index, log }: LongHistory, state: SpaceState): boolean {
+function isErased({ port, index, log, promised }: LongHistory, state: SpaceState): boolean {
   const { gate } = port.config;
   if (gate?.hasErased(index.logs, port.log) !== true) return false;
+  // Nobody sends erased history.
+  if (promised !== undefined) return true;
   const oldest = index.logs.reduce(
     (place, { replicaId }) => Math.min(place, port.log.placeIn(replicaId, 1)),
     index.size - 1,

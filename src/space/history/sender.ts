@@ -21,6 +21,9 @@ export class Sender {
   /** A pack reaches into the next answers, which need not send it again. */
   readonly #progress = new WeakMap<Link, { readonly sent: Set<string>; last: number; atMs: number }>();
 
+  /** Each link gets one checkpoint at most. */
+  readonly #offered = new WeakSet<Link>();
+
   constructor(context: Context) {
     this.#context = context;
   }
@@ -40,8 +43,15 @@ export class Sender {
     const answer = this.#queue.shift();
     if (answer === undefined) return false;
     if (!port.links().includes(answer.link)) return true;
-    if (await (port.takesPacks(answer.link) ? this.#sendPacked(answer) : this.#sendSigned(answer)))
-      answer.given();
+    const { link, places } = answer;
+    const { promised, unit } = this.#context.state;
+    if (port.wantsCheckpoint(link) && link.clock.behind >= unit && !this.#offered.has(link)) {
+      this.#offered.add(link);
+      this.#send(link, await this.#context.state.share());
+    }
+    const held = promised ? { ...answer, places: places.filter(place => !promised.has(place)) } : answer;
+    const isSent = await (port.takesPacks(link) ? this.#sendPacked(held) : this.#sendSigned(held));
+    if (isSent && held.places.length === places.length) answer.given();
     this.#context.flush();
     return true;
   }

@@ -80,7 +80,8 @@ export class Signatures {
     const { port, log } = this.#context.state;
     await this.#context.state.loadIndex();
     const end = port.log.find(last);
-    if (end === undefined || end.sequence + 1 < count) return [];
+    if (end === undefined || this.#context.state.promised !== undefined || end.sequence + 1 < count)
+      return [];
     const name = port.log.nameOf(end);
     const line = [name, ...port.log.forebearsOf(name)];
     const places = log.placesOf({ replicaId: end.replicaId, from: end.sequence + 1 - count, count });

@@ -12,7 +12,7 @@ import { decodePack } from '../../sync/packs/pack.ts';
 
 export type HistoryDisk = PackReader & Pick<Store, 'scrub'>;
 
-const firstId = '0'.repeat(64) as BatchId;
+export const firstId = '0'.repeat(64) as BatchId;
 /** Bounds the memory of one read if the batches are pastes or pictures. */
 const sliceBytesMax = 4 * 1024 * 1024;
 

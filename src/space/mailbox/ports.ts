@@ -51,6 +51,8 @@ export function portsOf(
       return taken;
     },
     history: () => replica.history,
+    wantsCheckpoint: () => runtime.wantsCheckpoint,
+    verifyStored: async () => (await runtime.history()).verifyStored(),
     readSome: places => replica.history?.readSome(places) ?? places.map(place => replica.delivered.at(place)),
     hearLocks: async records => (await locks.load()).hear(records),
     isKeyCurrent: async () => {

@@ -36,9 +36,16 @@ export class LogReader {
   /** By place: the counter after that batch. Binary searches begin with the same probes. */
   readonly #ends = new Map<number, number | undefined>();
 
-  /** Waits for the log behind a snapshot. */
-  static async open(driver: Watched, replica: Replica): Promise<LogReader> {
-    if (!(await until(driver, () => replica.verification.type !== 'reading'))) throw unreadable();
+  /** Waits for the log behind a snapshot, and for promised history as long as that is coming. */
+  static async open(driver: Watched & { readonly replica?: Replica }, replica: Replica): Promise<LogReader> {
+    const isComing = ({ verification }: Replica): boolean =>
+      verification.type === 'reading' || (verification.type === 'promised' && !verification.isStalled);
+    await until(driver, () => !isComing(replica) || (driver.replica ?? replica) !== replica);
+    if (isComing(replica)) throw unreadable();
+    if (replica.verification.type === 'promised')
+      throw new UnreadableLog(
+        'this device is still waiting for the history, which comes when a device that has it is online',
+      );
     return new LogReader(replica);
   }
 

@@ -2,7 +2,7 @@
 import { toHex } from '../../base/bytes.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { ReplicaConfig } from '../../replica/config.ts';
-import { checkpointVersion } from '../../replica/history/history.ts';
+import { checkpointVersion, unverifiedKey } from '../../replica/history/history.ts';
 import { openReplica } from '../../replica/open-replica.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { isEmpty, type StoredSpace, type StoreTransaction } from '../../storage/store.ts';
@@ -33,6 +33,8 @@ export async function openStored(
   const checkpoint = initial.stored.snapshot?.clock;
   if (generation === 0 || replica.undeliveredCount + replica.lacks(checkpoint ?? new Map()) === 0)
     return opened;
+  // What a guest wrote on a shared checkpoint waits for its history, and is not stranded.
+  if (initial.stored.packs?.includes(unverifiedKey) === true) return opened;
   // The log behind a snapshot is not read yet, so it lacks everything.
   if (replica.verification.type === 'reading') return opened;
   const isRepaired = await chunk

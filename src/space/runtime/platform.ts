@@ -11,10 +11,12 @@ import type { Servers } from '../../net/webrtc/old-room.ts';
 import type { LinkIdentity } from '../../net/webrtc/proven-link.ts';
 import type { ReplicaConfig } from '../../replica/config.ts';
 import type { GroupConfig } from '../../replica/group/config.ts';
+import type { VerifierSetup } from '../../replica/history/verifier.ts';
 import type { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import type { Committed, Keep, ReplicaPorts } from '../../replica/replica-driver.ts';
 import type { Store, StoredSpace } from '../../storage/store.ts';
 import type { FileEngine } from '../files/file-driver.ts';
+import type { VerifierPort } from '../history/guest/verifier-port.ts';
 import type { SpaceCredentials } from '../locks/opening.ts';
 import type { MailboxAdapter } from '../mailbox/ports.ts';
 import type * as Locks from '../web/space-locks.ts';
@@ -138,6 +140,8 @@ export interface Host {
 export interface LazyAdapters {
   readonly locks: () => Promise<LocksChunk>;
   readonly files: (spaceId: SpaceId) => Promise<FileEngine>;
+  /** Without it, the history behind a shared checkpoint is verified in this thread. */
+  readonly verifier?: (setup: VerifierSetup) => Promise<VerifierPort>;
   /** HTTP, sealing and notes. */
   readonly mailbox: (spaceId: SpaceId) => Promise<MailboxAdapter>;
 }

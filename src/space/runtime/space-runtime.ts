@@ -33,7 +33,7 @@ import {
 import { PlatformDriver } from './platform-driver.ts';
 import type { HostEvent, InitialState, OpenedPlatform, Platform, Seat } from './platform.ts';
 import type { ReopenReason, Service } from './service.ts';
-import { longLogBatches } from '../../replica/history/history.ts';
+import { longLogBatches, wantsCheckpointField } from '../../replica/history/history.ts';
 import type { HistoryEngine } from '../history/open.ts';
 import { retry } from './retry.ts';
 
@@ -48,6 +48,8 @@ export interface RuntimeOptions {
   readonly accepts?: (next: Replica, previous: Replica) => boolean;
   /** Uses the snapshot even after a crash, although peers cannot be asked before the log is read. */
   readonly prefersSnapshot?: boolean;
+  /** A guest of a long history takes a writer's word for its state, and verifies that afterwards (PACK13). */
+  readonly startsFromCheckpoint?: boolean;
   /** Nobody can be asked, so a link that the device was given is followed to any founder. */
   readonly trustsLinks?: boolean;
   /** Goes on if news of a lock has come and the code of locks does not load. */
@@ -75,6 +77,8 @@ export class SpaceRuntime {
   #isSwitchedOn = true;
   #isProtected = false;
   #mustReopen = false;
+  /** The disk had nothing of other devices, and no replica since has had a long log. */
+  #isNewcomer: boolean;
   /** The disk may have lost the tail of our log, and peers have not been asked yet. */
   #isTailInDoubt: boolean;
   /** The latest request to reopen. Earlier ones give up. */
@@ -113,6 +117,11 @@ export class SpaceRuntime {
     this.#seat = seatOf(platform, stored);
     this.#profile = options.profile;
     this.#isTailInDoubt = isTailInDoubt(initial);
+    this.#isNewcomer =
+      !isFounder &&
+      stored.packs === undefined &&
+      stored.agreement.length === 0 &&
+      replica.status().devices.length === 0;
     this.driver = new PlatformDriver(replica, platform, effect => this.#onEffect(effect));
     this.documents = this.use(new SpaceDocuments(this.driver, platform.clock));
     this.locks = this.use(new LocksService(this, chunk, options));
@@ -132,12 +141,21 @@ export class SpaceRuntime {
   #runHistory(): void {
     const { platform, replica } = this;
     const isLong = replica.delivered.length >= (platform.disk.longLogBatches ?? longLogBatches);
+    if (isLong && this.wantsCheckpoint) {
+      this.#isNewcomer = false;
+      queueMicrotask(
+        () => this.driver.isClosed || this.driver.setPresenceField(wantsCheckpointField, undefined),
+      );
+    }
     if (this.#history !== undefined) {
       if (this.#mayBeginHistory) this.#history.attach(this);
     } else if (isLong || replica.history !== undefined || replica.historyPort.inbox.packs.length > 0)
       this.#loadingHistory ??= retry(() => this.history(), platform, this.stopped);
   }
 
+  get wantsCheckpoint(): boolean {
+    return this.#isNewcomer && this.#options.startsFromCheckpoint === true;
+  }
   get state(): RuntimeState {
     return this.#state;
   }
@@ -238,6 +256,7 @@ export class SpaceRuntime {
     driver.open(this.#profile);
     driver.setAway(!host.isVisible());
     driver.setProtected(this.#isProtected);
+    if (this.wantsCheckpoint) driver.setPresenceField(wantsCheckpointField, true);
     network.enter({
       keys,
       session: this.#config.session,

@@ -13,6 +13,7 @@ export class BookingService implements Service {
   #sheets: Sheets | undefined;
   /** The sheets or the group have changed since the deciders were recorded. */
   #isChanged = true;
+  #wasPromised = false;
   readonly #catalogue: ReturnType<Sheets['valuesOf']>;
   readonly #runtime: SpaceRuntime;
   readonly #group: GroupService;
@@ -46,7 +47,8 @@ export class BookingService implements Service {
       conflicts: () => decisions.record.conflicts(),
     };
     const sheets = (this.#sheets = sheetsOf(this.#catalogue, documents));
-    this.desk = new WishDesk(sheets, asker, () => client, {
+    // Nothing is decided on the word of a checkpoint's signer.
+    this.desk = new WishDesk(sheets, asker, () => (replica.history?.promised ? undefined : client), {
       nowMs: () => platform.clock.monotonicMs(),
       after: (ms, run) => {
         // A closed desk still gets the answers to its last requests.
@@ -63,6 +65,9 @@ export class BookingService implements Service {
     return typeof mailboxEntryOf(this.#catalogue.document) === 'string';
   }
   tick(): void {
+    const isPromised = this.#runtime.replica.history?.promised !== undefined;
+    if (this.#wasPromised && !isPromised) this.desk?.look();
+    this.#wasPromised = isPromised;
     const { group, deviceId } = this.#runtime.replica;
     if (!this.#isChanged || group === undefined) return;
     this.#isChanged = false;

@@ -87,7 +87,13 @@ export class MailboxService implements Mailbox, Service {
   #isSigningOff = false;
   #status: MailboxStatus;
   /** The replica as it was after its last step. */
-  #seen: { replica?: Replica; length: number; isOnline?: boolean; isBatching?: boolean } = { length: 0 };
+  #seen: {
+    replica?: Replica;
+    length: number;
+    isOnline?: boolean;
+    isBatching?: boolean;
+    isPromised?: boolean;
+  } = { length: 0 };
   #pendingSinceMs: number | undefined;
   #hasOwnPending = false;
   #cancelTimer: (() => void) | undefined;
@@ -260,8 +266,9 @@ export class MailboxService implements Mailbox, Service {
   }
   /** A device that has yet to move neither uploads nor withdraws anything (ERASE3, ERASE5). */
   get #mayPut(): boolean {
-    const { isReader, gate } = this.#runtime.replica;
-    return !isReader && gate?.isBehind !== true;
+    const { isReader, gate, history } = this.#runtime.replica;
+    // What builds on promised history could be useless to everybody else (MAIL18).
+    return !isReader && history?.promised === undefined && gate?.isBehind !== true;
   }
 
   /** Called after every step of the replica, so it does little unless the log has grown. */
@@ -269,11 +276,15 @@ export class MailboxService implements Mailbox, Service {
     const { replica } = this.#runtime.driver;
     const { isOnline, isBatching, delivered } = replica;
     const seen = this.#seen;
-    const isBack = replica !== seen.replica || (isOnline && seen.isOnline === false);
+    const isPromised = replica.history?.promised !== undefined;
+    const isBack =
+      replica !== seen.replica ||
+      (seen.isPromised === true && !isPromised) ||
+      (isOnline && seen.isOnline === false);
     const hasGrown = delivered.length !== seen.length;
     if (this.#isClosed) this.close();
     else if (isBack || hasGrown || isOnline !== seen.isOnline || isBatching !== seen.isBatching) {
-      this.#seen = { replica, length: delivered.length, isOnline, isBatching };
+      this.#seen = { replica, length: delivered.length, isOnline, isBatching, isPromised };
       // Somebody may just have switched it on.
       if (isBack || (this.#isOn && !this.#status.isOn)) void this.sync();
       else if (hasGrown && this.#uploads && this.#failures === 0) {
@@ -489,7 +500,7 @@ export class MailboxService implements Mailbox, Service {
       hasLooked: this.#isFirstFetchDone,
       failure,
       isFetched: this.#isFetched,
-      isIncomplete: exchange?.isIncomplete === true || lacksLock,
+      isIncomplete: exchange?.isIncomplete === true || lacksLock || replica.history?.promised !== undefined,
       isLockRefused: handover?.state === 'refused',
       isLockPending: !isHandedOver && wasEverOn && replica.gate !== undefined && this.#isOffered !== false,
       hasLeftovers: handover?.hasLeftovers === true,

@@ -23,7 +23,7 @@ export function columnsOf(reader: Reader): () => Reader {
 }
 
 /** Undefined unless the result has exactly `length` bytes. */
-function inflate(deflated: Uint8Array, length: number): Uint8Array | undefined {
+export function inflate(deflated: Uint8Array, length: number): Uint8Array | undefined {
   try {
     // Streaming allocates 160 kB for each column, and most have a few hundred bytes.
     const column =

@@ -91,7 +91,6 @@ function apply(session: Session, documentId: DocumentId, weaves: readonly Weave[
   const repair = new Repair();
   const found = weaves.flatMap(weave => examine(weave, repair));
   const page = session.pageOf(documentId);
-  if (page.isPreview) return;
   const deviceOf = (replicaId: ReplicaId) => session.replica.deviceOf(replicaId);
   // From the end, so that positions hold; at one position, the deletion comes first.
   const changes = [

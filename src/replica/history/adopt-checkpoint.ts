@@ -1,0 +1,158 @@
+/**
+ * Makes a checkpoint for a guest, and continues a guest's log with one (PACK13). Its batches get places in the log
+ * like any others, but are **promised**: neither memory nor disk has them yet. So the guest syncs and writes as
+ * usual, on the same links.
+ */
+import { assert } from '../../base/assert.ts';
+import type { BatchId, ReplicaId } from '../../base/ids.ts';
+import type { Batch } from '../../sync/batch.ts';
+import { namedBy } from '../../sync/locks/aside.ts';
+import { Numbers, span } from '../../sync/numbers.ts';
+import { counterAfter } from '../../sync/spot.ts';
+import type { Parts } from '../parts.ts';
+import { type BatchIndex, sizeClassOf, sizeClasses } from './batch-index.ts';
+import { type CheckpointExtras, isRecord } from './checkpoint.ts';
+import type { SharedCheckpoint } from './shared-checkpoint.ts';
+
+/** The places `from <= place < to` of a log. */
+export interface PromisedRange {
+  readonly from: number;
+  readonly to: number;
+  /** For each log of the checkpoint of which the guest had the beginning: how much, and its last batch. */
+  readonly held: ReadonlyMap<ReplicaId, { readonly count: number; readonly id: BatchId }>;
+}
+
+/** Of all that is delivered. Undefined if a log has forked, or an own edit is not stored yet. */
+export function shareCheckpoint(
+  { log, commits, delivery, writeQueue }: Parts,
+  { index, records }: CheckpointExtras,
+): SharedCheckpoint | undefined {
+  if (log.forked.size > 0 || delivery.documents.hasPending || writeQueue.ownUnkept > 0) return undefined;
+  const state = commits.snapshots.stateOf(delivery.documents);
+  if (state === undefined) return undefined;
+  const { unkept } = writeQueue;
+  const names = [...log.clock.keys()];
+  assert(
+    index.logs.every(({ replicaId }, at) => names[at] === replicaId),
+    'clock and index list the logs in one order',
+  );
+  const order = new Uint16Array(log.delivered.length);
+  order.set(index.order);
+  order.set(
+    unkept.map(batch => sizeClasses * names.indexOf(batch.replicaId) + sizeClassOf(batch)),
+    index.size,
+  );
+  const incarnations = names.map(name => log.at(log.placeIn(name, 0)).incarnation);
+  return { state, incarnations, order, records: [...records, ...unkept.filter(isRecord)] };
+}
+
+/**
+ * Returns why it cannot be adopted, or a function that does so, to be called in the same turn. The disk must have
+ * every delivered batch, and nothing may be pending.
+ */
+export function planAdoption(
+  parts: Parts,
+  shared: SharedCheckpoint,
+  extras: CheckpointExtras,
+): string | (() => PromisedRange) {
+  const { log, delivery, config } = parts;
+  if (!log.delivered.isWhole || log.forked.size > 0) return 'the log is too far along';
+  const held = new Map<ReplicaId, { count: number; id: BatchId }>();
+  for (const end of shared.state.logs) {
+    const count = Math.min(end.count, log.clock.get(end.replicaId) ?? 0);
+    if (count === 0) continue;
+    const { id } = log.delivered.at(log.placeIn(end.replicaId, count - 1)) as Batch;
+    const isSame =
+      count < end.count
+        ? end.replicaId !== config.replicaId
+        : id === end.id && counterAfter(id, log.delivered) === end.nextCounter;
+    if (!isSame) return 'it contradicts the log';
+    held.set(end.replicaId, { count, id });
+  }
+  const documents = delivery.newDocuments();
+  const refusal = documents.restore(shared.state.documents);
+  if (refusal !== undefined) return refusal;
+  const ownEnd = shared.state.logs.find(({ replicaId }) => replicaId === config.replicaId)?.nextCounter ?? 0;
+  if (
+    [...documents.textIds()].some(
+      id => (documents.text(id).tree.agents.get(config.replicaId)?.end ?? 0) > ownEnd,
+    )
+  )
+    return 'it has words in our name';
+  return () => {
+    const from = log.delivered.length;
+    const later = log.delivered
+      .inMemory()
+      .filter(({ replicaId, sequence }) => sequence >= (held.get(replicaId)?.count ?? 0));
+    const records = shared.records.filter(
+      ({ replicaId, sequence }) => sequence >= (held.get(replicaId)?.count ?? 0),
+    );
+    extendLog(parts, shared, extras.index);
+    const heads = new Set([...shared.state.frontier, ...later.map(({ id }) => id)]);
+    for (const id of later.flatMap(namedBy)) heads.delete(id);
+    for (const set of [log.frontier, parts.writeQueue.heads]) {
+      set.clear();
+      for (const id of heads) set.add(id);
+    }
+    log.delivered.putBack(records);
+    for (const record of records) {
+      extras.records.push(record);
+      config.gate?.note(record);
+      log.seals.note(record);
+      parts.admission.found(record);
+    }
+    parts.writeQueue.holdsAll(log.clock);
+    parts.stamps.observe(shared.state.stamp, config.clock.wallMs());
+    delivery.replaceDocuments(documents, later);
+    return { from, to: log.delivered.length, held };
+  };
+}
+
+function extendLog(
+  { log, devices, config, inbox }: Parts,
+  { state, order, incarnations }: SharedCheckpoint,
+  index: BatchIndex,
+): void {
+  const { logs } = state;
+  const heldCounts = Uint32Array.from(logs, ({ replicaId }) => log.clock.get(replicaId) ?? 0);
+  const places = logs.map(({ count }) => new Uint32Array(count));
+  const entries = fillPlaces(order, heldCounts, places, index.size);
+  index.addUnknown(
+    entries,
+    logs.map(({ replicaId }, at) => ({ replicaId, incarnation: incarnations[at] as number })),
+  );
+  for (const [at, { replicaId, count, id, nextCounter, deviceKey }] of logs.entries()) {
+    const heldCount = heldCounts[at] as number;
+    if (heldCount >= count) continue;
+    const ofLog = places[at] as Uint32Array<ArrayBuffer>;
+    ofLog.set(span(0, heldCount).map(sequence => log.placeIn(replicaId, sequence)));
+    log.resume(replicaId, new Numbers(ofLog, count), { id, nextCounter });
+    index.pinned.set(id, ofLog[count - 1] as number);
+    devices.certify(replicaId, deviceKey);
+    config.gate?.certify(replicaId, deviceKey);
+    inbox.certified(replicaId);
+  }
+  log.delivered.extendToShelf();
+}
+
+/** Gives each batch that is not held the next place from `first` on. Returns the entries of those. */
+function fillPlaces(
+  order: Uint16Array,
+  heldCounts: Uint32Array,
+  places: readonly Uint32Array[],
+  first: number,
+): Uint16Array {
+  const entries = new Uint16Array(order.length);
+  const sequences = new Uint32Array(places.length);
+  let added = 0;
+  for (let at = 0; at < order.length; at++) {
+    const entry = order[at] as number;
+    const log = (entry / sizeClasses) | 0;
+    const sequence = sequences[log] as number;
+    sequences[log] = sequence + 1;
+    if (sequence < (heldCounts[log] as number)) continue;
+    (places[log] as Uint32Array)[sequence] = first + added;
+    entries[added++] = entry;
+  }
+  return entries.subarray(0, added);
+}

@@ -1,0 +1,110 @@
+/** A guest's start from a checkpoint. `year` runs these arrivals in every combination. */
+import { expect, test, vi } from 'vitest';
+import { addPiece, decodeShared } from '../../../replica/history/shared-checkpoint.ts';
+import { interruptions, lies, runArrival, type Arrival } from '../../../sim/year/checkpoints.ts';
+import { VirtualDevice } from '../../../sim/year/device.ts';
+import { nobleCrypto } from '../../../sync/crypto.ts';
+import { copyLog } from '../../backup/copy-log.ts';
+import { until } from '../../until.ts';
+import { Scene } from '../scene.testing.ts';
+
+const plain: Arrival = { seed: '1', byMailbox: false, past: 'nothing', lie: 'none', interruption: 'none' };
+const arrive = async (plan: Partial<Arrival>) =>
+  expect((await runArrival({ ...plain, ...plan })).violation).toBeUndefined();
+const rest = { tags: 'rest', timeout: 120_000 };
+
+for (const interruption of interruptions)
+  test(`[PACK14] a guest's history is verified after this interruption: ${interruption}`, rest, () =>
+    arrive({ interruption }),
+  );
+for (const lie of lies.slice(1))
+  test(`[PACK15] the signer of a checkpoint with false ${lie} is named, and no word is lost`, rest, () =>
+    arrive({ lie }),
+  );
+test('[MAIL18] a guest starts from the checkpoint in a locked mailbox', rest, () =>
+  arrive({ byMailbox: true, past: 'lock' }),
+);
+
+const typed = 'a'.repeat(100);
+
+function story(
+  name: string,
+  tags: string[],
+  run: (scene: Scene, guest: VirtualDevice) => Promise<void>,
+): void {
+  test(name, { tags, timeout: 120_000 }, () => {
+    const scene = new Scene();
+    scene.world.longLogBatches = 16;
+    return scene.world.run(async () => {
+      await scene.ana.open();
+      await scene.type(scene.ana, typed.length);
+      await scene.settle(5000);
+      const guest = new VirtualDevice(scene.world, 'Bo', scene.ana.runtime.locks.shareLink());
+      guest.startsFromCheckpoint = true;
+      await run(scene, guest);
+    });
+  });
+}
+
+story(
+  '[PACK13] a guest writes before a byte of history has come, and makes no backup, lock or checkpoint',
+  [],
+  async (scene, guest) => {
+    const { ana } = scene;
+    const failing = vi.spyOn(ana.store, 'readPacks').mockRejectedValue(new Error('EIO'));
+    const runtime = await guest.open();
+    await until(runtime.driver, () => guest.page.text() === typed);
+    guest.append('b');
+    await until(ana.runtime.driver, () => ana.page.text() === `${typed}b`);
+    await expect(copyLog(runtime)).rejects.toThrow('still waiting for the history');
+    expect(await runtime.locks.lock({ stay: [], name: 'Bo' })).toMatchObject({ ok: false });
+    expect(await runtime.replica.history?.share()).toEqual([]);
+    expect(runtime.replica.status()).toMatchObject({
+      lost: 0,
+      copies: { holding: 1 },
+      verification: { type: 'promised', isStalled: true },
+    });
+    failing.mockRestore();
+    await scene.settle(20_000);
+    expect([ana, guest].map(device => device.runtime.replica.status().copies.holding)).toEqual([2, 2]);
+    expect((await copyLog(runtime)).missing).toBe(0);
+  },
+);
+
+story(
+  '[PACK13] a checkpoint with a wrong signature is refused, and the history comes as usual',
+  ['rest'],
+  async (scene, guest) => {
+    vi.spyOn(scene.ana.device, 'sign').mockResolvedValue(new Uint8Array(64));
+    const { replica } = await guest.open();
+    await scene.settle();
+    expect(Object.fromEntries(replica.refusals.entries())).toEqual({ 'checkpoint: signature': 1 });
+    expect([guest.page.text(), replica.verification.type]).toEqual([typed, 'verified']);
+  },
+);
+
+story(
+  '[PACK13] a checkpoint that is cut short is refused, and no changed byte makes its decoder throw',
+  ['rest'],
+  async ({ ana: { runtime } }) => {
+    const signed = addPiece([], (await (await runtime.history()).share())[0]!)!;
+    const isRead = (bytes: Uint8Array) => decodeShared(nobleCrypto, runtime.spaceId, bytes).ok;
+    expect(isRead(signed)).toBe(true);
+    for (const [at, byte] of signed.entries()) {
+      expect(isRead(signed.subarray(0, at))).toBe(false);
+      expect(() => isRead(signed.with(at, byte ^ 0xff))).not.toThrow();
+    }
+  },
+);
+
+story('[PACK14] the page verifies if its Worker does not load', ['rest'], async (scene, guest) => {
+  const { platform, replica } = await guest.open();
+  const verifier = vi.fn(() => Promise.reject(new Error('offline')));
+  Object.assign(platform.load, { verifier });
+  await scene.settle(20_000);
+  expect([verifier.mock.calls.length, guest.page.text(), replica.verification.type]).toEqual([
+    1,
+    typed,
+    'verified',
+  ]);
+});

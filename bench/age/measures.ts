@@ -2,6 +2,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { TextChange } from '../../src/crdt/text/messages.ts';
 import type { Contestant } from '../typing/contestant.ts';
+import { measureActions } from './actions.ts';
 import { withDevice, type Device } from './device.ts';
 import { checkpointed, fill } from './fill.ts';
 
@@ -13,7 +14,8 @@ export interface Plan {
   readonly runs: number;
   /** Compacts at once, which spares generating a signature for each key. */
   readonly isCompacted: boolean;
-  readonly hasMailbox: boolean;
+  /** What is measured beside guests of a peer. */
+  readonly parts: readonly string[];
 }
 
 const isVerified = "globalThis.peerloom?.session.status().verification.type === 'verified'";
@@ -37,6 +39,27 @@ async function arrive(guest: Device, link: string, text: string, hasAll = 'true'
   if ((await guest.page.evaluate('editorState().doc.toString()')) !== text)
     throw new Error('the guest reads another text');
   return ms;
+}
+
+/**
+ * Milliseconds from the guest's navigation until a letter that it types at once is in `peer`'s editor or, without
+ * one, on its own disk. The text is the same again afterwards.
+ */
+async function firstEdit(guest: Device, link: string, text: string, peer?: Device): Promise<number> {
+  const dispatch = (changes: object) =>
+    `findEditor().cmTile.root.view.dispatch({ changes: ${JSON.stringify(changes)} })`;
+  const seen = peer?.when(`editorState().doc.length === ${text.length + 1}`);
+  await guest.open(link);
+  await guest.when(
+    `editorState()?.doc.length === ${text.length} && (${dispatch({ from: 0, insert: '!' })}, true)`,
+  );
+  const ms = await (seen ?? guest.when("globalThis.peerloom?.session.status().keeping.type === 'kept'"));
+  await guest.page.evaluate(dispatch({ from: 0, to: 1 }));
+  await peer?.when(`editorState().doc.length === ${text.length}`);
+  if ((await guest.page.evaluate('editorState().doc.toString()')) !== text)
+    throw new Error('the guest reads another text');
+  const originOf = ({ page }: Device) => page.evaluate<number>('performance.timeOrigin');
+  return ms + (await originOf(peer ?? guest)) - (await originOf(guest));
 }
 
 /** Reopens the owner's page, and types a letter for the guest. The text is the same again afterwards. */
@@ -86,7 +109,7 @@ export async function measurePeerloom(
   note: Note,
   notePasted: Note,
 ): Promise<string> {
-  const { changes, writers, runs, isCompacted } = plan;
+  const { changes, writers, runs, isCompacted, parts } = plan;
   const space = await peerloom.open(2);
   return withDevice(async owner => {
     const compact = async (): Promise<void> => {
@@ -101,12 +124,14 @@ export async function measurePeerloom(
     await (isCompacted ? compact() : wait(settleMs));
     note('bytes on disk' + (isCompacted ? ', compacted' : ''), await owner.diskBytes());
     note('bytes of heap', await owner.heapBytes());
+    if (parts.includes('mailbox')) await throughMailbox(owner, { link, text, hasAll, runs }, note);
     for (let run = 1; run <= runs; run++)
       await withDevice(async guest => {
-        note('a guest has all, and can write', await arrive(guest, link, text, hasAll));
+        note('a guest’s first edit', await firstEdit(guest, link, text, owner));
+        note('a guest has verified all', await guest.when(hasAll));
         const bytes = await guest.receivedBytes();
         note('bytes downloaded until then', bytes);
-        if (run < runs) return;
+        if (run < runs || !parts.some(part => part !== 'mailbox')) return;
         await owner.when(
           "peerloom.session.status().peers.some(peer => peer.state === 'connected' && peer.behind === 0)",
         );
@@ -115,26 +140,26 @@ export async function measurePeerloom(
           note('bytes of inner signatures', (await guest.receivedBytes()) - bytes);
         }
         await checkpointed(guest.page);
-        await inTurnsWithPasted(space.firstUrl, text, notePasted, () =>
-          reopen(owner, guest, link, text.length, note),
-        );
+        if (parts.includes('reopening'))
+          await inTurnsWithPasted(space.firstUrl, text, notePasted, () =>
+            reopen(owner, guest, link, text.length, note),
+          );
         await owner.open(link);
         await owner.when(isVerified);
+        if (parts.includes('actions')) await measureActions(owner, guest, link, note);
       });
     if (!isCompacted) {
       await compact();
       note('bytes on disk, compacted', await owner.diskBytes());
     }
-    if (plan.hasMailbox) await throughMailbox(owner, runs, note, guest => arrive(guest, link, text, hasAll));
     return text;
   }).finally(() => space.close());
 }
 
 async function throughMailbox(
   owner: Device,
-  runs: number,
+  { link, text, hasAll, runs }: { link: string; text: string; hasAll: string; runs: number },
   note: Note,
-  enter: (guest: Device) => Promise<number>,
 ): Promise<void> {
   await owner.page.evaluate(
     'peerloom.session.loadMailbox().then(() => peerloom.session.mailbox.setOn(true))',
@@ -143,9 +168,14 @@ async function throughMailbox(
   await owner.page.goto('about:blank');
   for (let run = 0; run < runs; run++)
     await withDevice(async guest => {
-      note('a guest has all, by mailbox', await enter(guest));
+      note('a guest’s first edit, by mailbox', await firstEdit(guest, link, text));
+      note('a guest has verified all, by mailbox', await guest.when(hasAll));
       note('bytes downloaded, by mailbox', await guest.receivedBytes());
     });
+  await owner.open(link);
+  await owner.when('globalThis.peerloom?.session.mailbox?.status.isCurrent');
+  await owner.page.evaluate('peerloom.session.mailbox.setOn(false)');
+  await wait(settleMs);
 }
 
 /** Yjs merges keys, so a thousand a transaction leave the same document as one. */
@@ -167,8 +197,8 @@ export async function measureYjs(
     for (let run = 1; run <= runs; run++)
       await withDevice(async guest => {
         note(
-          'a guest has all, and can write',
-          await arrive(guest, await space.urlFor(run, owner.page), text),
+          'a guest’s first edit',
+          await firstEdit(guest, await space.urlFor(run, owner.page), text, owner),
         );
         note('bytes downloaded until then', await guest.receivedBytes());
       });

@@ -98,7 +98,8 @@ async function streamLog(
     unlogged.map(({ batch }) => batch.bytes),
     1,
   );
-  const missing = Math.max(unread, replica.status().lost) + replica.undeliveredCount;
+  // Until a snapshot is proven, the clock is its claim, and nothing counts as lost.
+  const missing = Math.max(unread, replica.status().lost) + replica.undeliveredCount || replica.lacks(clock);
   // A file of selected changes has served its purpose if its receiver reaches the clock.
   if (missing > 0 && since.size === 0) clock.set(missingEntry, missing);
   return { head: { spaceId: keys.spaceId, since, clock }, missing };

@@ -198,7 +198,10 @@ module.exports = {
     ),
     mayImport(
       'mailbox',
-      [src('base', 'clocks'), '^src/sync/(backup|batch|delivery-order|packs/(items|key))\\.ts$'],
+      [
+        src('base', 'clocks'),
+        '^src/sync/(backup|batch|batch-log|branches|delivery-order|packs/(items|key))\\.ts$',
+      ],
       'The rules of a mailbox, for its host and for devices: they know batches, and no document or link.',
     ),
     {
@@ -238,14 +241,17 @@ module.exports = {
     mayImport(
       'space/vault',
       [
-        src('base', 'vault', 'net/webrtc', 'space/backup'),
-        '^src/(net/transport|sync/crypto|clocks/vector-clock|replica/locks/gate|space/until)\\.ts$',
+        src('base', 'vault', 'net/webrtc', 'space/(backup|reading)'),
+        '^src/(net/transport|sync/crypto|clocks/vector-clock|replica/locks/gate|replica/replica|space/until)\\.ts$',
       ],
       'How a device meets its vault, in a tab and in Node: the rules of src/vault on the mesh.',
     ),
     mayImport(
       'space/backup',
-      [src('base'), '^src/(sync/backup|sync/batch|clocks/vector-clock|replica/replica|space/until)\\.ts$'],
+      [
+        src('base', 'space/reading'),
+        '^src/(sync/(backup|batch|crypto|packs/items)|clocks/vector-clock|replica/replica|space/until)\\.ts$',
+      ],
       'Backups are sealed and opened the same way in a tab and in Node.',
     ),
     mayImport(
@@ -326,7 +332,7 @@ module.exports = {
         ),
         '^src/(net/transport|storage/(store|file-store|whole-copy|failpoints)|sync/(batch|certificate|messages)|sync/crypto|sync/session-token|vault/link)\\.ts$',
         // Erasing history replays a log outside a replica.
-        '^src/sync/(batch-log|branches|generation|pasts)\\.ts$',
+        '^src/sync/(batch-log|branches|delivery-order|generation|numbers|pasts|spot)\\.ts$',
         '^src/consensus/machine/(client-transaction|machine)\\.ts$',
         npm('(@types/)?react'),
         npm('diff'),
@@ -410,11 +416,11 @@ module.exports = {
           'crdt',
           'net/webrtc',
           'storage/indexeddb',
-          'space/(runtime|services|tab|web|locks|recovery|backup|codemirror|files)',
+          'space/(runtime|services|tab|web|locks|recovery|backup|reading|codemirror|files)',
         ),
         src('ui', 'bookings', 'workspace/(model|export)'),
         '^package\\.json$',
-        '^src/space/(documents|link|new-secret|until)\\.ts$',
+        '^src/space/(documents|link|new-secret|until|history/guest/verifier-port)\\.ts$',
         // main.ts hands these to the replica or reads them from it; they are ports and forms, never protocols.
         '^src/(net/transport|net/condition|net/framed-links|net/ice|net/join|net/pasted|net/signaling|storage/store|sync/crypto|sync/packs/key|sync/session-token|clocks/vector-clock)\\.ts$',
         src('vault', 'space/vault', 'mailbox', 'space/mailbox'),

@@ -31,7 +31,7 @@ test('a guest writes before its history is verified, also after a reload, and th
   await expect(page.locator('ws-pill')).toContainText('Not yet verified');
   await bo.append(' Again.');
   await allEqual([ana, bo], text => text === `${written}And Bo. Again.`);
-  expect((await ana.status()).copies.holding).toBe(1);
+  expect((await ana.status()).peers[0]?.behind).toBeGreaterThan(12_000);
   release();
   await expect.poll(async () => (await bo.status()).verification.type, { timeout: 60_000 }).toBe('verified');
 

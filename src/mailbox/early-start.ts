@@ -40,7 +40,11 @@ export class EarlyStart {
         );
       yield* this.#give(offers.findLast(pieces => pieces?.length) ?? []);
     }
-    if (!this.isPromised) return;
+    if (this.isPromised) yield* this.#giveHistory();
+  }
+
+  *#giveHistory(): Steps<void> {
+    const { parts, listings } = this.#inventory;
     const claims = claimsOf(listings.values());
     const ofKind = (kind: PartKind | undefined) =>
       parts.filter(({ id, isLock }) => !isLock && !listings.has(id) && claims.get(id)?.kind === kind);

@@ -82,7 +82,6 @@ export class WsHistory extends LitElement {
   }
 
   async #showEarlier(isRead: boolean): Promise<void> {
-    if (this.isReading) return;
     if (!isRead) await this.#whileReading(this.history?.read('more'));
     this.shown += stretchesShown;
   }

@@ -49,6 +49,11 @@ export interface Compaction {
   compact(): Promise<void>;
 }
 
+const offeredBytes = 2_000_000;
+
+export const isWorthOffering = (compaction: Compaction | undefined): compaction is Compaction =>
+  compaction?.mayCompact === true && compaction.signatureBytes >= offeredBytes;
+
 export interface StorageSession {
   /** Undefined while the history is short. */
   compaction?(): Compaction | undefined;

@@ -8,11 +8,15 @@ import { fileNameOf } from '../documents/markdown-files.ts';
 import { saveFile } from '../../ui/save-file.ts';
 import { icons } from '../../ui/all-icons.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import type { SealedCopy, StorageReading, OnProgress } from '../session/storage-session.ts';
+import {
+  type SealedCopy,
+  type StorageReading,
+  type OnProgress,
+  isWorthOffering,
+} from '../session/storage-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { nameOf } from '../../ui/names.ts';
 import { lostSentences } from '../status/notice-words.ts';
-import { isWorthOffering } from './compaction-offer.ts';
 import { dayOf, spaceNameOf } from './space-name.ts';
 import { storageWords as words, takenSentence } from './words.ts';
 import { styles } from './ws-storage.styles.ts';

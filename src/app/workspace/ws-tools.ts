@@ -6,7 +6,7 @@ import { LitElement, html, type PropertyValues, type TemplateResult } from 'lit'
 import { customElement, property, query } from 'lit/decorators.js';
 import { createKeybindingsHandler } from 'tinykeys';
 import { load } from '../chunks.ts';
-import { watchCompaction } from '../settings/compaction-offer.ts';
+import { watchCompaction } from '../safety/compaction-offer.ts';
 import { commands, type Command, type CommandActions, type CommandId } from './commands.ts';
 import type { DocumentsView } from '../documents/documents-controller.ts';
 import { isFormer } from '../../ui/keys.ts';

@@ -145,8 +145,7 @@ function fillPlaces(
   const entries = new Uint16Array(order.length);
   const sequences = new Uint32Array(places.length);
   let added = 0;
-  for (let at = 0; at < order.length; at++) {
-    const entry = order[at] as number;
+  for (const entry of order) {
     const log = (entry / sizeClasses) | 0;
     const sequence = sequences[log] as number;
     sequences[log] = sequence + 1;

@@ -21,6 +21,8 @@ import { type Segments, segmentsCacheId } from './segments.ts';
 export interface CheckpointExtras {
   readonly index: BatchIndex;
   readonly segments: Segments;
+  /** The packs with branches that the log has, by `signaturesKeyOf`. A clock cannot say that opening may skip them. */
+  packsOfBranches(): string[];
   /** The batches that are read at every opening, in the order of delivery. */
   readonly records: Batch[];
   /** What a user of a document has derived from it, such as the merged state of a `Y.Doc`. */
@@ -37,6 +39,13 @@ const blockBatchesMax = 2 ** 16;
 
 export const isCheckpoint = ([version]: Uint8Array): boolean =>
   version === checkpointVersion || version === versionWithBlocks || version === versionWithForks;
+
+function writeKeys(writer: Writer, keys: readonly string[]): void {
+  writer.varUint(keys.length);
+  for (const key of keys) writer.id(key);
+}
+
+const readKeys = (reader: Reader): string[] => readSome(reader, reader.left, () => reader.id(blockKeyBytes));
 
 function writeBlocks(writer: Writer, index: BatchIndex, records: readonly Batch[]): void {
   writer.varUint(index.blocks.length);
@@ -60,13 +69,15 @@ function readBlocks(reader: Reader, index: BatchIndex): void {
 
 export function encodeCheckpoint(
   state: Omit<SpaceState, 'ids'>,
-  { index, segments, records, caches }: CheckpointExtras,
+  extras: CheckpointExtras,
   log: BatchLog,
 ): Uint8Array {
+  const { index, segments, records, caches } = extras;
   // The oldest version that will do, since an older tab may share the disk.
   const plainVersion = index.blocks.length > 0 ? versionWithBlocks : checkpointVersion;
   const version = log.forked.size > 0 ? versionWithForks : plainVersion;
   const writer = new Writer().byte(version);
+  if (version >= versionWithForks) writeKeys(writer, extras.packsOfBranches());
   if (version >= versionWithBlocks) writeBlocks(writer, index, records);
   if (version >= versionWithForks) writeForks(writer, log);
   writer.varBytes(encodeSpaceState({ ...state, ids: new Uint8Array() })).varUint(index.logs.length);
@@ -132,17 +143,20 @@ export function restoreCheckpoint(
   return state;
 }
 
-/** The keys of the blocks that a checkpoint names. `areNeeded`: it cannot be opened without them. */
-export function blocksOf(checkpoint: Uint8Array): { readonly keys: string[]; readonly areNeeded: boolean } {
+/** What to read for a checkpoint. `keys`: of its blocks. `areNeeded`: it cannot be opened without them. */
+export function readingListOf(checkpoint: Uint8Array) {
   const keys: string[] = [];
+  let packsOfBranches: readonly string[] = [];
   decode(checkpoint, reader => {
-    if (reader.byte() < versionWithBlocks) return;
+    const version = reader.byte();
+    if (version === versionWithForks) packsOfBranches = readKeys(reader);
+    else if (version !== versionWithBlocks) return;
     readSome(reader, reader.left, () => {
       keys.push(reader.id(blockKeyBytes));
       reader.varUint();
     });
   });
-  return { keys, areNeeded: checkpoint[0] === versionWithForks };
+  return { keys, packsOfBranches, areNeeded: checkpoint[0] === versionWithForks };
 }
 
 function readCheckpoint(
@@ -153,6 +167,7 @@ function readCheckpoint(
   // Copies, since a view would keep the whole record in memory.
   const part = (): Uint8Array => reader.varBytes(reader.left).slice();
   const version = reader.byte();
+  if (version >= versionWithForks) readKeys(reader);
   if (version >= versionWithBlocks) readBlocks(reader, index);
   const forks = version >= versionWithForks ? readForks(reader) : noForks;
   const state = decodeSpaceState(part());

@@ -2,7 +2,6 @@
  * A checkpoint that a writer signs for a guest (PACK13). Unlike a device's own, it has no fingerprints, whose
  * key is private, and it is a claim until the guest has replayed the history. docs/protocols/packs.md has the bytes.
  */
-import { deflateSync } from 'fflate';
 import type { Crypto } from '../../base/ports.ts';
 import { concatBytes, fromHex, utf8 } from '../../base/bytes.ts';
 import { type Decoded, Reader, Writer, decode, readSome } from '../../base/codec.ts';
@@ -12,7 +11,7 @@ import { isWeakKey } from '../../base/weak-keys.ts';
 import type { VectorClock } from '../../clocks/vector-clock.ts';
 import { signatureBytes, decodeBatch, type Batch } from '../../sync/batch.ts';
 import { span } from '../../sync/numbers.ts';
-import { inflate } from '../../sync/packs/columns.ts';
+import { inflate, writeColumn } from '../../sync/packs/columns.ts';
 import { decodeSpaceState } from '../disk/decode-snapshot.ts';
 import { type LogEnd, type SpaceState, encodeSpaceState } from '../disk/snapshot.ts';
 import { sizeClasses, writeOrder } from './batch-index.ts';
@@ -64,11 +63,8 @@ export function encodeShared({
     .byte(sharedCheckpointVersion)
     .varBytes(encodeSpaceState({ ...state, ids: new Uint8Array() }));
   for (const incarnation of incarnations) writer.varUint(incarnation);
-  const stretches = writeOrder(new Writer(), order).finish();
-  writer
-    .varUint(stretches.length)
-    .varBytes(deflateSync(stretches, { level: 1 }))
-    .varUint(records.length);
+  writeColumn(writer, writeOrder(new Writer(), order).finish());
+  writer.varUint(records.length);
   for (const { bytes } of records) writer.varBytes(bytes);
   return writer.length + signatureBytes > piecesMax * pieceBytes ? undefined : writer.finish();
 }

@@ -3,11 +3,12 @@ import { locksScenario } from '../locks/scenario.ts';
 import { mailboxScenario } from '../mailbox/scenario.ts';
 import { packsScenario } from '../packs/scenario.ts';
 import type { AsyncScenario } from '../scenario.ts';
+import { withArrival } from './checkpoints.ts';
 import { yearScenario } from './scenario.ts';
 
 export const runtimeScenarios: readonly AsyncScenario[] = [
   locksScenario,
   mailboxScenario,
   packsScenario,
-  yearScenario,
+  withArrival(yearScenario),
 ];

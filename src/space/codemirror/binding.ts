@@ -8,7 +8,7 @@
  */
 import {
   Annotation,
-  EditorState,
+  type EditorState,
   Facet,
   StateEffect,
   Transaction,

@@ -19,6 +19,7 @@ import type { Link } from '../../replica/peers/peers.ts';
 import type { PackReader } from '../../storage/store.ts';
 import { isSigned, signatureBytes, type Batch } from '../../sync/batch.ts';
 import { span } from '../../sync/numbers.ts';
+import { type Range, signaturesKeyOf } from '../../sync/packs/key.ts';
 import { itemsOf, type Item, type TakenPack } from '../../sync/packs/items.ts';
 import type { Platform } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
@@ -350,6 +351,19 @@ export class LongHistory implements History {
   }
 
   // ── Forks ─────────────────────────────────────────────────────────────────────────────────────────────────
+
+  packsOfBranches(): string[] {
+    const { log } = this.port;
+    const isCounted = ({ replicaId, from, count }: Range): boolean =>
+      log.branchesOf(replicaId).some(({ base, places }) => from + count <= base + places.length);
+    const hasBranch = ({ replicaId, from, count }: Range): boolean =>
+      from + count > (log.clock.get(replicaId) ?? 0);
+    // A number does not say in which branch a batch is that waits.
+    if (log.waitingCount > 0) return [];
+    return [...this.log.directory.packs].flatMap(([key, ranges]) =>
+      ranges.every(isCounted) && ranges.some(hasBranch) ? signaturesKeyOf(key) : [],
+    );
+  }
 
   prepareFork(place: number): boolean {
     const isReady = this.forkPrefix ? this.#forkPlaces.has(place) : this.port.log.delivered.isWhole;

@@ -1,7 +1,7 @@
 /** Opens a replica on a disk that has packs or a checkpoint. The entry point of this folder. */
 import type { ReplicaConfig } from '../../replica/config.ts';
 import type { SpaceState } from '../../replica/disk/snapshot.ts';
-import { isCheckpoint, blocksOf } from '../../replica/history/checkpoint.ts';
+import { isCheckpoint, readingListOf } from '../../replica/history/checkpoint.ts';
 import { checkpointVersion } from '../../replica/history/history.ts';
 import { PackDirectory } from '../../replica/history/pack-directory.ts';
 import { decodeShared, sharedCheckpointVersion } from '../../replica/history/shared-checkpoint.ts';
@@ -10,6 +10,7 @@ import type { Replica } from '../../replica/replica.ts';
 import type { PackReader, Snapshot, StoredSpace, StoreTransaction } from '../../storage/store.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
+import { signaturesKeyOf } from '../../sync/packs/key.ts';
 import { decodePack } from '../../sync/packs/pack.ts';
 import type { Platform } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
@@ -72,10 +73,10 @@ export class HistoryEngine {
     const isShared = snapshot?.state[0] === sharedCheckpointVersion;
     if (snapshot === undefined || !(isShared || isCheckpoint(snapshot.state)) || read.damaged.length > 0)
       return undefined;
-    const { keys, areNeeded } = isShared ? { keys: [], areNeeded: false } : blocksOf(snapshot.state);
+    const { keys, areNeeded, packsOfBranches } = readingListOf(snapshot.state);
     const records = readsBlocks || areNeeded ? await this.#reader.readPacks(keys) : undefined;
     const blocks = records && new Map(keys.map((key, at) => [key, records[at]]));
-    const { directory, packed } = await this.#unpack(read, snapshot);
+    const { directory, packed } = await this.#unpack(read, snapshot, new Set(packsOfBranches));
     return (config, stored, incarnationMin) => {
       // A fork has dropped it meanwhile.
       if (journal.some(transaction => transaction.snapshot === null)) return undefined;
@@ -125,12 +126,19 @@ export class HistoryEngine {
     return history;
   }
 
-  async #unpack({ packs = [] }: StoredSpace, beyond?: Snapshot): Promise<Unpacked> {
+  async #unpack(
+    { packs = [] }: StoredSpace,
+    beyond?: Snapshot,
+    skipped?: ReadonlySet<string>,
+  ): Promise<Unpacked> {
     const directory = new PackDirectory();
     directory.merge(packs);
     const unpacked: Batch[][] = [];
     for (const [key, ranges] of directory.packs)
-      if (ranges.some(({ replicaId, from, count }) => from + count > (beyond?.clock.get(replicaId) ?? 0)))
+      if (
+        skipped?.has(signaturesKeyOf(key)) !== true &&
+        ranges.some(({ replicaId, from, count }) => from + count > (beyond?.clock.get(replicaId) ?? 0))
+      )
         unpacked.push(await readPack(nobleCrypto, this.#reader, directory, key));
     // Any order will do. In this one, few batches have to wait.
     unpacked.sort(([a], [b]) => (a?.stamp.wallMs ?? 0) - (b?.stamp.wallMs ?? 0));

@@ -93,13 +93,13 @@ story(
     ] as const) {
       scene.isolate('Ana');
       await device.open();
-      await scene.type(device, 3, letter);
+      await scene.type(device, device === bo ? 240 : 3, letter);
       scene.isolate();
       await scene.settle(20_000);
       await device.runtime.close();
     }
     const text = ana.page.text();
-    expect(text).toMatch(/!(XXXYYY|YYYXXX)$/);
+    expect(text).toMatch(/!(X{240}YYY|YYYX{240})$/);
     expect(await shareRead(() => reopen(ana))).toBeLessThan(0.4);
     expect(ana.page.text()).toBe(text);
     expect((await readTimeline(reader(), documentId, 0)).textAt(Infinity)).toBe(text);

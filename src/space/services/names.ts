@@ -1,4 +1,5 @@
 /** Reads the names that devices have signed, and signs this device's own. */
+import type { DeviceId } from '../../base/ids.ts';
 import { DeviceNames } from '../../replica/peers/device-names.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { Service } from '../runtime/service.ts';
@@ -37,4 +38,11 @@ export class NamesService extends DeviceNames implements Service {
     if (name === undefined || state !== 'running') return;
     this.publish({ name, isAlwaysOn: replica.isAlwaysOn }, this.mailbox?.status.isOn);
   }
+}
+
+/** As the log has it now. */
+export function loggedNameOf({ driver }: SpaceRuntime, deviceId: DeviceId): string | undefined {
+  const names = new DeviceNames(driver);
+  names.read();
+  return names.names.get(deviceId)?.name;
 }

@@ -78,7 +78,7 @@ story(
     vi.spyOn(scene.ana.device, 'sign').mockResolvedValue(new Uint8Array(64));
     const { replica } = await guest.open();
     await scene.settle();
-    expect(Object.fromEntries(replica.refusals.entries())).toEqual({ 'checkpoint: signature': 1 });
+    expect(Object.fromEntries(replica.refusals.entries())).toMatchObject({ 'checkpoint: signature': 1 });
     expect([guest.page.text(), replica.verification.type]).toEqual([typed, 'verified']);
   },
 );

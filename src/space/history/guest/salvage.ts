@@ -8,7 +8,6 @@ import { type OpId, opKey } from '../../../crdt/context.ts';
 import type { TextOp } from '../../../crdt/text/messages.ts';
 import { textOpsIn } from '../../../replica/documents/text-ops.ts';
 import { unverifiedKey } from '../../../replica/history/history.ts';
-import { DeviceNames } from '../../../replica/peers/device-names.ts';
 import type { Replica } from '../../../replica/replica.ts';
 import { decodeStored } from '../../../replica/disk/stored-batches.ts';
 import type { Batch } from '../../../sync/batch.ts';
@@ -18,11 +17,12 @@ import { changesIn } from '../../erasure/operations.ts';
 import { stringsIn } from '../../erasure/offer.ts';
 import { namedDocumentIdOf } from '../../names.ts';
 import { LogReader, type Placed } from '../../reading/log-reader.ts';
+import { loggedNameOf } from '../../services/names.ts';
 import { until, within } from '../../until.ts';
 import type { Context } from '../context.ts';
 import type { UnverifiedNote } from './unverified-note.ts';
 
-export const salvageTitle = 'Edits on a wrong copy';
+const salvageTitle = 'Edits on a wrong copy';
 /** What has not come this long after catching up with somebody is taken never to come. */
 const patienceMs = 30_000;
 /** Each further tab of a device gives the one before it this long. */
@@ -154,16 +154,15 @@ function writePage(
   lost: string,
   deleted: string,
 ): void {
-  const { replica, documents, driver, spaceId, profile } = runtime;
+  const { replica, documents, spaceId, profile } = runtime;
   const { crypto } = state.port.config;
   const pageId = namedDocumentIdOf(
     crypto,
     spaceId,
     `salvage ${replica.deviceId} ${String(countAhead(clock, new Map()))}`,
   );
-  const names = new DeviceNames(driver);
-  names.read();
-  const who = `${names.names.get(signer)?.name ?? 'somebody'} (device ${signer.slice(0, 8)})`;
+
+  const who = `${loggedNameOf(runtime, signer) ?? 'somebody'} (device ${signer.slice(0, 8)})`;
   const finding = isFalse
     ? 'It was false: the signed history says something else.'
     : 'Its history could not be confirmed.';

@@ -6,7 +6,7 @@ import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
 import { styles } from '../locks/ws-locks.styles.ts';
 import type { StorageSession } from '../session/storage-session.ts';
-import { storageWords as words } from './words.ts';
+import { storageWords as words } from '../settings/words.ts';
 
 @customElement('ws-compaction-offer')
 class WsCompactionOffer extends LitElement {
@@ -37,7 +37,9 @@ class WsCompactionOffer extends LitElement {
       </div>
       <div class="buttons">
         <button type="button" class="button" @click=${() => this.#answer(false)}>${words.keepAsItIs}</button>
-        <button type="button" class="button" @click=${() => this.#answer(true)}>${words.compactNow}</button>
+        <button type="button" class="button primary" @click=${() => this.#answer(true)}>
+          ${words.compactNow}
+        </button>
       </div>
     </section>`;
   }

@@ -1,13 +1,9 @@
-/** When compacting is offered: always in Settings, and once for each space above its documents. */
+/** Offers compacting above the documents, once for each space. Settings offer it from then on. */
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import type { Compaction } from '../session/storage-session.ts';
+import { isWorthOffering } from '../session/storage-session.ts';
 
-const offeredBytes = 2_000_000;
 const checkEveryMs = 90_000;
-
-export const isWorthOffering = (compaction: Compaction | undefined): compaction is Compaction =>
-  compaction?.mayCompact === true && compaction.signatureBytes >= offeredBytes;
 
 /** `beside`: an element of the space's frame. */
 export function watchCompaction(

@@ -74,8 +74,8 @@ export const lockPlants = [
       '        taken.push(top.item);\n        const { replicaId, sequence } = top.item.batch;\n        (this.cuts ??= {})[replicaId] = Math.max(this.cuts[replicaId] ?? 0, sequence);',
     ],
     [
-      '#counts({ id, replicaId }: Batch): boolean {',
-      '#counts({ id, replicaId, sequence }: Batch): boolean {\n    if (sequence <= this.#aside.cuts?.[replicaId]) return true;',
+      "counts({ id, replicaId }: Pick<Batch, 'id' | 'replicaId'>): boolean {",
+      'counts({ id, replicaId, sequence }: Batch): boolean {\n    if (sequence <= this.#aside.cuts?.[replicaId]) return true;',
       gate,
     ],
   ),

@@ -49,8 +49,8 @@ export const packPlants = [
     ],
   ),
   plant('PACK5', 'unsigned-acknowledged', 1, 'a copy counts before it has inner signatures', SUMMARY, [
-    'isCompacted()) return durable;',
-    'true) return durable;',
+    'const unsigned = isCompacted()',
+    'const unsigned = true',
   ]),
   plant(
     'PACK5',
@@ -61,7 +61,7 @@ export const packPlants = [
     ['context.verify(deviceKey, one)', 'true'],
   ),
   plant('PACK5', 'packs-for-everybody', 3, 'a version without packs is sent packs', history('sender'), [
-    'port.takesPacks(answer.link)',
+    'port.takesPacks(link)',
     'true',
   ]),
   plant(
@@ -82,7 +82,7 @@ export const packPlants = [
     2,
     'a backup with a hole looks whole',
     'src/space/backup/copy-log.ts',
-    ['replica.status().lost + replica.undeliveredCount', '0'],
+    ['Math.max(unread, replica.status().lost) + replica.undeliveredCount', '0'],
   ),
   plant('PACK8', 'tree-never-built', 3, 'a long log cannot find where a fork begins', SUMMARY, [
     'if (!this.#context.isReceiving())',
@@ -94,11 +94,11 @@ export const packPlants = [
   ]),
   plant(
     'PACK10',
-    'mailbox-packed-early',
+    'backup-without-packs',
     1,
-    'a mailbox gets packs before the space is compacted',
-    'src/space/mailbox/ports.ts',
-    ['replica.history?.isCompacted === true', 'true'],
+    'a backup gets single batches that lack their signatures',
+    'src/space/backup/copy-log.ts',
+    ['history?.itemsOf(batches).flatMap(withRecords) ?? batches', 'batches'],
   ),
   plant(
     'PACK11',

@@ -34,7 +34,7 @@ export const yearPlants = [
     1,
     'a space that is gone for good stays on the server',
     'src/mailbox/exchange.ts',
-    ['return (yield* this.#put([], ids)) === undefined;', 'return true;'],
+    ['return (yield* this.#uploader.put([], data)) === undefined;', 'return true;'],
   ),
   plant(
     'removed-keeps-linking',

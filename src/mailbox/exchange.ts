@@ -100,6 +100,7 @@ export class Exchange {
       const locks = this.parts.filter(({ isLock }) => isLock);
       if (locks.length > 0 && !(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
       const leading = this.parts.filter(part => (part.isLock || mayBeListing(part)) && isUnread(part));
+      if (leading.some(mayBeListing)) this.#ports.expectPacks?.();
       if (leading.length === 0) yield* this.#earlyStart.run();
       for (let hasMore = wantsBytes || !this.parts.some(isUnread); hasMore && !this.#earlyStart.isPromised;)
         hasMore = yield* this.#settle();

@@ -85,6 +85,8 @@ export interface MailboxPorts {
   history?(): LongLog | undefined;
   /** The replica is a guest's, and would start from a checkpoint. */
   wantsCheckpoint?(): boolean;
+  /** Packs are about to come, so their code can load meanwhile. */
+  expectPacks?(): void;
   /** Waits until what has come of a promised history is verified. */
   verifyStored?(): Later<unknown>;
   /** As `History.readSome`. */

@@ -28,6 +28,8 @@ const reachedWithinMs = 700;
 const wordsWithinMs = 200;
 /** After a reload people should see what they saw before. It arrives with the first links, or not soon. */
 const seenWithinMs = 1500;
+/** Verifying takes a whole processor, which a guest's page needs first to draw itself. */
+const verifiedAfterMs = 400;
 
 /**
  * Meanwhile a guest's connection is being made, and the browser reports each of its steps between
@@ -127,8 +129,10 @@ async function openRuntime(gathered: Gathered): Promise<SpaceRuntime> {
   };
   const { documentEngine } = await load.documentEngine();
   await turn(isGuest);
-  const verifier: LazyAdapters['verifier'] = async setup =>
-    (await import('./verifier.ts')).verifierInWorker(setup);
+  const verifier: LazyAdapters['verifier'] = async setup => {
+    await new Promise(resolve => setTimeout(resolve, verifiedAfterMs));
+    return (await import('./verifier.ts')).verifierInWorker(setup);
+  };
   const parts = { courier, network, load: { ...adapters, verifier }, turns: { soon: keysFirst, now: letIn } };
   return SpaceRuntime.open(await openTabPlatform(gathered, parts), {
     profile,

@@ -1,5 +1,5 @@
 /**
- * Makes a checkpoint for a guest, and continues a guest's log with one (PACK13). Its batches get places in the log
+ * Makes a checkpoint for a guest, and continues a guest's log with one (START1). Its batches get places in the log
  * like any others, but are **promised**: neither memory nor disk has them yet. So the guest syncs and writes as
  * usual, on the same links.
  */

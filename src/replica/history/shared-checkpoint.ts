@@ -1,5 +1,5 @@
 /**
- * A checkpoint that a writer signs for a guest (PACK13). Unlike a device's own, it has no fingerprints, whose
+ * A checkpoint that a writer signs for a guest (START1). Unlike a device's own, it has no fingerprints, whose
  * key is private, and it is a claim until the guest has replayed the history. docs/protocols/packs.md has the bytes.
  */
 import type { Crypto } from '../../base/ports.ts';

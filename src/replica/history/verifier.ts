@@ -1,5 +1,5 @@
 /**
- * Replays the history behind a shared checkpoint in its signer's order, and compares the result (PACK14). It has
+ * Replays the history behind a shared checkpoint in its signer's order, and compares the result (START2). It has
  * a log and documents of its own and takes only plain data, so it can run in a Worker. Signatures are checked
  * before a batch gets here.
  */

@@ -52,6 +52,7 @@ export function portsOf(
     },
     history: () => replica.history,
     wantsCheckpoint: () => runtime.wantsCheckpoint,
+    expectPacks: () => void runtime.platform.disk.loadHistory().catch(() => undefined),
     verifyStored: async () => (await runtime.history()).verifyStored(),
     readSome: places => replica.history?.readSome(places) ?? places.map(place => replica.delivered.at(place)),
     hearLocks: async records => (await locks.load()).hear(records),

@@ -1,6 +1,6 @@
 /**
  * Reads old batches, by place or as a stream. A batch takes about 600 bytes of memory and a space may have
- * millions, so nothing here holds more than a few packs, and no caller should collect what it is given (PACK12).
+ * millions, so nothing here holds more than a few packs, and no caller should collect what it is given (READ1).
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { packBatchesMax } from '../../base/limits.ts';

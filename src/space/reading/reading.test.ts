@@ -51,7 +51,7 @@ function story(name: string, run: (space: OldSpace) => Promise<void>, tags: stri
 }
 
 story(
-  '[PACK12] the pointer, History, a merge, a new link and reopening after a fork read a few packs',
+  '[READ1] the pointer, History, a merge, a new link and reopening after a fork read a few packs',
   async ({ scene, ana, bo, texts, shareRead }) => {
     const { documentId } = ana.page;
     const reader = () => new LogReader(ana.runtime.replica);
@@ -136,7 +136,7 @@ story(
 );
 
 story(
-  '[PACK12] the history of a page skips what was typed on others',
+  '[READ1] the history of a page skips what was typed on others',
   async ({ scene, ana, shareRead }) => {
     const other = ana.runtime.documents.textOf('1'.repeat(32) as DocumentId);
     other.insertUntracked(0, 'other');
@@ -152,7 +152,7 @@ story(
 );
 
 story(
-  '[PACK12] a backup and an erasure stream the history, and report their progress',
+  '[READ1] a backup and an erasure stream the history, and report their progress',
   async ({ scene, ana, bo }) => {
     const { runtime } = ana;
     const text = ana.page.text();

@@ -48,7 +48,7 @@ export interface RuntimeOptions {
   readonly accepts?: (next: Replica, previous: Replica) => boolean;
   /** Uses the snapshot even after a crash, although peers cannot be asked before the log is read. */
   readonly prefersSnapshot?: boolean;
-  /** A guest of a long history takes a writer's word for its state, and verifies that afterwards (PACK13). */
+  /** A guest of a long history takes a writer's word for its state, and verifies that afterwards (START1). */
   readonly startsFromCheckpoint?: boolean;
   /** Nobody can be asked, so a link that the device was given is followed to any founder. */
   readonly trustsLinks?: boolean;
@@ -140,7 +140,8 @@ export class SpaceRuntime {
   }
   #runHistory(): void {
     const { platform, replica } = this;
-    const isLong = replica.delivered.length >= (platform.disk.longLogBatches ?? longLogBatches);
+    const long = platform.disk.longLogBatches ?? longLogBatches;
+    const isLong = replica.delivered.length >= long;
     if (isLong && this.wantsCheckpoint) {
       this.#isNewcomer = false;
       queueMicrotask(
@@ -149,10 +150,19 @@ export class SpaceRuntime {
     }
     if (this.#history !== undefined) {
       if (this.#mayBeginHistory) this.#history.attach(this);
-    } else if (isLong || replica.history !== undefined || replica.historyPort.inbox.packs.length > 0)
+    } else if (
+      isLong ||
+      this.#isFarBehind(long) ||
+      replica.history !== undefined ||
+      replica.historyPort.inbox.packs.length > 0
+    )
       this.#loadingHistory ??= retry(() => this.history(), platform, this.stopped);
   }
 
+  /** A checkpoint is on its way, and the code for it can load meanwhile. */
+  #isFarBehind(batches: number): boolean {
+    return this.wantsCheckpoint && [...this.replica.links].some(({ clock }) => clock.ahead >= batches);
+  }
   get wantsCheckpoint(): boolean {
     return this.#isNewcomer && this.#options.startsFromCheckpoint === true;
   }

@@ -14,11 +14,11 @@ const arrive = async (plan: Partial<Arrival>) =>
 const rest = { tags: 'rest', timeout: 120_000 };
 
 for (const interruption of interruptions)
-  test(`[PACK14] a guest's history is verified after this interruption: ${interruption}`, rest, () =>
+  test(`[START2] a guest's history is verified after this interruption: ${interruption}`, rest, () =>
     arrive({ interruption }),
   );
 for (const lie of lies.slice(1))
-  test(`[PACK15] the signer of a checkpoint with false ${lie} is named, and no word is lost`, rest, () =>
+  test(`[START3] the signer of a checkpoint with false ${lie} is named, and no word is lost`, rest, () =>
     arrive({ lie }),
   );
 test('[MAIL18] a guest starts from the checkpoint in a locked mailbox', rest, () =>
@@ -47,7 +47,7 @@ function story(
 }
 
 story(
-  '[PACK13] a guest writes before a byte of history has come, and makes no backup, lock or checkpoint',
+  '[START1] a guest writes before a byte of history has come, and makes no backup, lock or checkpoint',
   [],
   async (scene, guest) => {
     const { ana } = scene;
@@ -72,7 +72,7 @@ story(
 );
 
 story(
-  '[PACK13] a checkpoint with a wrong signature is refused, and the history comes as usual',
+  '[START1] a checkpoint with a wrong signature is refused, and the history comes as usual',
   ['rest'],
   async (scene, guest) => {
     vi.spyOn(scene.ana.device, 'sign').mockResolvedValue(new Uint8Array(64));
@@ -84,7 +84,7 @@ story(
 );
 
 story(
-  '[PACK13] a checkpoint that is cut short is refused, and no changed byte makes its decoder throw',
+  '[START1] a checkpoint that is cut short is refused, and no changed byte makes its decoder throw',
   ['rest'],
   async ({ ana: { runtime } }) => {
     const signed = addPiece([], (await (await runtime.history()).share())[0]!)!;
@@ -97,7 +97,7 @@ story(
   },
 );
 
-story('[PACK14] the page verifies if its Worker does not load', ['rest'], async (scene, guest) => {
+story('[START2] the page verifies if its Worker does not load', ['rest'], async (scene, guest) => {
   const { platform, replica } = await guest.open();
   const verifier = vi.fn(() => Promise.reject(new Error('offline')));
   Object.assign(platform.load, { verifier });

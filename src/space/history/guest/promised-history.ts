@@ -1,5 +1,5 @@
 /**
- * The history behind a guest's checkpoint, until it is verified (PACK14). Whatever brings some of it, a peer, the
+ * The history behind a guest's checkpoint, until it is verified (START2). Whatever brings some of it, a peer, the
  * mailbox or a file, has its signatures checked and is stored. The verifier is fed from the disk, so after a reload
  * it begins again without downloading anything twice.
  */

@@ -1,5 +1,5 @@
 /**
- * After a guest has given up its checkpoint (PACK15). Most of its edits apply to the true state as they are, on
+ * After a guest has given up its checkpoint (START3). Most of its edits apply to the true state as they are, on
  * every device alike. This finds the rest, and puts their words on a new page that names the checkpoint's signer.
  */
 import { type DocumentId, type ReplicaId, catalogueIdOf } from '../../../base/ids.ts';

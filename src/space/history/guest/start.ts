@@ -1,4 +1,4 @@
-/** A writer signs a checkpoint for a guest, and the guest starts from it (PACK13). */
+/** A writer signs a checkpoint for a guest, and the guest starts from it (START1). */
 import { concatBytes } from '../../../base/bytes.ts';
 import type { ReadonlyVectorClock } from '../../../clocks/vector-clock.ts';
 import type { CheckpointExtras } from '../../../replica/history/checkpoint.ts';

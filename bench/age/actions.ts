@@ -79,9 +79,9 @@ export async function measureActions(
   const url = page.url();
   await Promise.all([page.goto('about:blank'), member.page.goto('about:blank'), wait(3000)]);
   await withDevice(async copy => {
+    await copy.page.context().addInitScript("Object.defineProperty(navigator, 'onLine', { value: false })");
     await copy.open(url);
     await copy.when(isOpen);
-    await copy.page.evaluate(`${session}.setNetwork(false)`);
     const erase = `void ${session}.locks().then(locks => locks.eraseHistory('Ana'))`;
     // The page reloads afterwards.
     await copy.page.evaluate(

@@ -13,6 +13,20 @@ export const yearPlants = [
     ['return logs.some(', 'return false && logs.some('],
     ['generation === 0 ||', 'true ||', 'src/space/runtime/open-stored.ts'],
   ),
+  plant(
+    'promise-acknowledged',
+    2,
+    'a guest counts as a copy before it has the history',
+    'src/space/history/long-history.ts',
+    ['this.promised?.firsts', 'undefined'],
+  ),
+  plant(
+    'words-not-salvaged',
+    0,
+    'what was written on a false checkpoint is lost',
+    'src/space/history/guest/salvage.ts',
+    ["if (note.isFalse || lost !== '')", 'if (false)'],
+  ),
   plant('handover-only-while-on', 26, 'no lock is left in a mailbox that was switched off', MAILBOX, [
     'const earlier = locks.loaded?.earlierKeys() ?? [];',
     'const earlier = (this.#isOn && locks.loaded?.earlierKeys()) || [];',

@@ -168,15 +168,15 @@ function addReceived({ directory, packed }: Unpacked, journal: readonly StoreTra
   }
 }
 
-/** Whether a move may have deleted batches of this checkpoint (ERASE12). It deletes all old packs at once. */
+/** Whether a move may have deleted batches of this checkpoint (ERASE12). It deletes all old packs at once, and most batches are in those. */
 function isErased({ port, index, log, promised }: LongHistory, state: SpaceState): boolean {
   const { gate } = port.config;
   if (gate?.hasErased(index.logs, port.log) !== true) return false;
   // Nobody sends erased history.
   if (promised !== undefined) return true;
-  const oldest = index.logs.reduce(
-    (place, { replicaId }) => Math.min(place, port.log.placeIn(replicaId, 1)),
-    index.size - 1,
-  );
-  return !gate.isBehind || port.isOfThisKey(state) || log.directory.keyAt(port.log.at(oldest)) === undefined;
+  const packed = [...log.directory.packs.values()]
+    .flat()
+    .filter(({ replicaId, from, count }) => from + count <= (port.log.clock.get(replicaId) ?? 0))
+    .reduce((sum, { count }) => sum + count, 0);
+  return !gate.isBehind || port.isOfThisKey(state) || 2 * packed < index.size;
 }

@@ -26,9 +26,6 @@ export interface Placed {
   readonly batch: Batch;
 }
 
-/** Letters that were deleted together were mostly typed together, so this many batches are read at once. */
-const neighbours = 256;
-
 /** Every read leaves out lost batches, and rejects with `UnreadableLog`. The log behind a snapshot must have been read. */
 export class LogReader {
   readonly replica: Replica;
@@ -106,7 +103,7 @@ export class LogReader {
 
   /** The batch with this text operation. Undefined if it is in no batch yet, or from before an erasure. */
   async batchWith(id: OpId): Promise<Batch | undefined> {
-    const [place] = await this.#placesFrom(id);
+    const place = this.log.branchNamed(id.replicaId)?.places.at(await this.#positionOf(id));
     return place === undefined ? undefined : this.#at(place);
   }
 
@@ -118,20 +115,31 @@ export class LogReader {
 
   /** Batches among which are those with these text operations, unless history was erased since. */
   async *around(ids: readonly OpId[]): AsyncGenerator<Placed[]> {
-    const readTo = new Map<ReplicaId, number>();
+    /** By log: the counter and the position after what has been read. */
+    const readTo = new Map<ReplicaId, { counter: number; at: number }>();
+    const size = 2 * this.#segmentSize;
     for (const id of ids.toSorted((a, b) => a.counter - b.counter)) {
-      if (id.counter < (readTo.get(id.replicaId) ?? 0)) continue;
-      for await (const some of this.read(await this.#placesFrom(id))) {
-        readTo.set(id.replicaId, Math.max(0, ...some.map(({ batch }) => counterEndOf(batch) ?? 0)));
-        yield some;
+      const places = this.log.branchNamed(id.replicaId)?.places;
+      let last = readTo.get(id.replicaId);
+      while (places !== undefined && id.counter >= (last?.counter ?? 0)) {
+        // Letters that were deleted together were mostly typed together, so reading on is cheaper than a search.
+        const near = last !== undefined && id.counter - last.counter < size ? last : undefined;
+        const from = near?.at ?? Math.max(last?.at ?? 0, await this.#positionOf(id));
+        if (from >= places.length) break;
+        last = { counter: last?.counter ?? 0, at: Math.min(places.length, from + (near ? size : 1)) };
+        readTo.set(id.replicaId, last);
+        for await (const some of this.read(span(from, last.at).map(at => places.at(at) as number))) {
+          last.counter = Math.max(last.counter, ...some.map(({ batch }) => counterEndOf(batch) ?? 0));
+          yield some;
+        }
       }
     }
   }
 
-  /** The places of the batch with this operation, and of the next ones in its log. */
-  async #placesFrom({ replicaId, counter }: OpId): Promise<number[]> {
+  /** Where in its log the batch with this operation is. Beyond the end if there is none. */
+  async #positionOf({ replicaId, counter }: OpId): Promise<number> {
     const { places, tail } = this.log.branchNamed(replicaId) ?? {};
-    if (places === undefined || counter >= (tail?.nextCounter ?? 0)) return [];
+    if (places === undefined || counter >= (tail?.nextCounter ?? 0)) return Infinity;
     let low = 0;
     let high = places.length;
     let found = high;
@@ -145,7 +153,7 @@ export class LogReader {
       else high = middle;
       if (end !== undefined && end > counter) found = probe;
     }
-    return span(found, found + Math.min(neighbours, this.#segmentSize)).flatMap(at => places.at(at) ?? []);
+    return found;
   }
 
   async #counterEndAt(place: number): Promise<number | undefined> {

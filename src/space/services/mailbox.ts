@@ -33,8 +33,10 @@ const leftToAuthorMs = 6000;
 /** Somebody who never pauses uploads this often. */
 const delayMaxMs = 20_000;
 const pollMs = { on: 15_000, off: 60_000 };
-/** Between two steps of archiving, which keeps them below what a host allows one address. */
-const archiveRestMs = 1500;
+/** Between two steps of archiving, so that the page and the line get a pause. */
+const archiveRestMs = 500;
+/** Closing lets a step of archiving go on this long. A script may never stay for longer. */
+const archivedWithinMs = 2000;
 /** After a failure, doubling up to `pollMs.off`. */
 const retryMs = 2000;
 /** How long `sync` waits for the disk: only what is stored may be uploaded. */
@@ -242,6 +244,10 @@ export class MailboxService implements Mailbox, Service {
     if (isLockPending || (!isCurrent && (this.#uploads || this.#options.isOnByDefault))) await this.catchUp();
     if (this.#isFetched && this.isSending && this.#opened?.files.isDelivered(() => false) === false)
       await within(runtime.platform, catchUpMs, runtime.driver, () => !this.isSending);
+    if (runtime.replica.history !== undefined)
+      await new Promise<void>(
+        resolve => void this.#running.then(runtime.platform.after(archivedWithinMs, resolve)).then(resolve),
+      );
     this.close();
   }
   close(): void {

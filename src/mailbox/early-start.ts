@@ -40,7 +40,7 @@ export class EarlyStart {
         );
       yield* this.#give(offers.findLast(pieces => pieces?.length) ?? []);
     }
-    if (this.isPromised) yield* this.#giveHistory();
+    if (this.isPromised && this.#ports.isServedByPeer?.() !== true) yield* this.#giveHistory();
   }
 
   *#giveHistory(): Steps<void> {

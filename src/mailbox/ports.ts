@@ -87,6 +87,8 @@ export interface MailboxPorts {
   wantsCheckpoint?(): boolean;
   /** Packs are about to come, so their code can load meanwhile. */
   expectPacks?(): void;
+  /** A linked peer is sending the promised history. */
+  isServedByPeer?(): boolean;
   /** Waits until what has come of a promised history is verified. */
   verifyStored?(): Later<unknown>;
   /** As `History.readSome`. */

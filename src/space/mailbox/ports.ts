@@ -53,6 +53,11 @@ export function portsOf(
     history: () => replica.history,
     wantsCheckpoint: () => runtime.wantsCheckpoint,
     expectPacks: () => void runtime.platform.disk.loadHistory().catch(() => undefined),
+    isServedByPeer: () => {
+      const { verification, links, delivered } = replica;
+      const isComing = verification.type === 'promised' && !verification.isStalled;
+      return isComing && [...links].some(({ clock }) => 2 * clock.behind < delivered.length);
+    },
     verifyStored: async () => (await runtime.history()).verifyStored(),
     readSome: places => replica.history?.readSome(places) ?? places.map(place => replica.delivered.at(place)),
     hearLocks: async records => (await locks.load()).hear(records),

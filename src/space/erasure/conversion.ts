@@ -24,6 +24,8 @@ export interface ConversionContext {
   /** Of the carrier. */
   readonly replicaId: ReplicaId;
   readonly wallMs: number;
+  /** Own edits may rest on a false checkpoint, so those that every replica refuses are kept too (START3). */
+  readonly isUnverified?: boolean;
 }
 
 export class Conversion {
@@ -36,6 +38,8 @@ export class Conversion {
   /** False if something is carried as it was, since this version cannot blank it. */
   isBlanked = true;
   readonly #context: ConversionContext;
+  /** What `#replay` has refused. */
+  readonly #invalid: Change[] = [];
 
   /** `batches`: those that count, of all generations. `digest` stands for the first of them. */
   constructor(context: ConversionContext, batches: readonly Batch[], digest?: Digest) {
@@ -97,7 +101,9 @@ export class Conversion {
     const isOwn = ({ carried }: Change): boolean => ownLogs.has(log.authorOf(carried.author));
     const sides = { before, merged, catalogueId, device: deviceIdOf(nobleCrypto, deviceKey) };
     offerHidden(sides, lacking.filter(isOwn));
-    keepUnmerged(sides, old.filter(isOwn), refused, replicaId as string as DocumentId);
+    const invalid = context.isUnverified === true ? this.#invalid : [];
+    for (const change of invalid) refused.add(change);
+    keepUnmerged(sides, old.concat(invalid).filter(isOwn), refused, replicaId as string as DocumentId);
   }
 
   #newDocuments(): Documents {
@@ -112,7 +118,7 @@ export class Conversion {
     const applied: Change[] = [];
     for (const batch of batches)
       for (const change of changesIn(batch, documents, this.log))
-        if (apply(documents, change)) applied.push(change);
+        (apply(documents, change) ? applied : this.#invalid).push(change);
     return applied;
   }
 

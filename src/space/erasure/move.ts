@@ -5,6 +5,7 @@ import { catalogueIdOf, replicaIdOf, type BatchId } from '../../base/ids.ts';
 import { isFounderOf } from '../../base/space-keys.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import type { ErasurePort } from '../../replica/erasure-port.ts';
+import { unverifiedKey } from '../../replica/history/history.ts';
 import { isBlockKey } from '../../replica/history/batch-index.ts';
 import type { Gate } from '../../replica/locks/gate.ts';
 import type { CommitResult, StoreTransaction } from '../../storage/store.ts';
@@ -47,7 +48,8 @@ type Progress = (share: number) => void;
 /** Reads the disk, and works out the carrier into `generation`. */
 async function convertDisk(runtime: SpaceRuntime, generation: number, progress: Progress) {
   const streamed = await readDigest(runtime, generation, progress);
-  if (streamed !== undefined) {
+  // A digest leaves out refused edits, which a guest of a false checkpoint must keep.
+  if (streamed !== undefined && streamed.rest.stored.packs?.includes(unverifiedKey) !== true) {
     const disk = await judge(runtime, streamed.rest, streamed.digest);
     const converted = convert(runtime, disk, generation);
     // Otherwise the disk has a fork.
@@ -69,7 +71,11 @@ async function judge({ platform, replica, credentials }: SpaceRuntime, log: Disk
   return { ...log, gate, digest, counting: records.concat(gate?.open(rest) ?? rest) };
 }
 
-function convert({ platform, spaceId }: SpaceRuntime, { counting, digest }: Disk, generation: number) {
+function convert(
+  { platform, spaceId }: SpaceRuntime,
+  { counting, digest, stored }: Disk,
+  generation: number,
+) {
   const {
     device: { deviceKey },
     disk,
@@ -82,7 +88,14 @@ function convert({ platform, spaceId }: SpaceRuntime, { counting, digest }: Disk
   );
   const replicaId = replicaIdOf(nobleCrypto, deviceKey, spaceId, disk.slot, incarnation);
   const conversion = new Conversion(
-    { spaceId, generation, deviceKey, replicaId, wallMs: clock.wallMs() },
+    {
+      spaceId,
+      generation,
+      deviceKey,
+      replicaId,
+      wallMs: clock.wallMs(),
+      isUnverified: stored.packs?.includes(unverifiedKey) === true,
+    },
     counting,
     digest,
   );

@@ -21,6 +21,9 @@ for (const lie of lies.slice(1))
   test(`[START3] the signer of a checkpoint with false ${lie} is named, and no word is lost`, rest, () =>
     arrive({ lie }),
   );
+test('[START3] words on a false checkpoint outlast an erasure', rest, () =>
+  arrive({ seed: '127', past: 'compaction', lie: 'words', interruption: 'erasure' }),
+);
 test('[MAIL18] a guest starts from the checkpoint in a locked mailbox', rest, () =>
   arrive({ byMailbox: true, past: 'lock' }),
 );

@@ -102,7 +102,8 @@ export class LongHistory implements History {
     this.port = port;
     this.unit = disk.longLogBatches ?? longLogBatches;
     this.index = new BatchIndex(port.log, randomBytes(indexKeyBytes));
-    this.segments = new Segments(this.unit);
+    // A simulated device that never packs has an infinite unit.
+    this.segments = new Segments(Math.min(this.unit, longLogBatches));
     this.log = new StoredLog(
       port,
       { ...reader, scrub: (after, count) => disk.scrub(after, count) },

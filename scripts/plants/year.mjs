@@ -15,7 +15,7 @@ export const yearPlants = [
   ),
   plant(
     'promise-acknowledged',
-    2,
+    7,
     'a guest counts as a copy before it has the history',
     'src/space/history/long-history.ts',
     ['this.promised?.firsts', 'undefined'],

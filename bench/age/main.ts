@@ -8,6 +8,7 @@ import { conclude, median, ROOT, rowOf, warnWhenBusy, wholeOption, type Target }
 import { readTrace } from '../text/traces.ts';
 import { Peerloom } from '../typing/peerloom.ts';
 import { YWebrtc } from '../typing/y-webrtc.ts';
+import { allActions, everydayActions } from './actions.ts';
 import { keysOf } from './history.ts';
 import { measurePeerloom, measureYjs, type Note } from './measures.ts';
 
@@ -16,17 +17,24 @@ const { values } = parseArgs({
   options: {
     json: { type: 'boolean', default: false },
     trace: { type: 'string', default: join(conformance, 'traces', 'automerge-paper.json.gz') },
-    keys: { type: 'string', default: '26000,259778,2597780' },
+    keys: { type: 'string', default: '26000,259778,1040000,2597780' },
     writers: { type: 'string', default: '1,3' },
     runs: { type: 'string', default: '5' },
     compacted: { type: 'boolean', default: false },
+    parts: { type: 'string', default: 'mailbox,reopening,actions' },
     alone: { type: 'boolean', default: false },
   },
 });
 const listOf = (name: 'keys' | 'writers') => values[name].split(',').map(one => wholeOption(name, one));
 const [sizes, teams, runs] = [listOf('keys'), listOf('writers'), wholeOption('runs', values.runs)];
 const trace = readTrace(values.trace);
-const [guest, reopened] = ['a guest has all, and can write', 'reopened, until an edit reaches a peer'];
+const firstEdit = 'a guest’s first edit';
+const guest = 'a guest has verified all';
+const reopened = 'reopened, until an edit reaches a peer';
+const parts = values.parts.split(',').filter(Boolean);
+for (const part of parts)
+  if (!['mailbox', 'reopening', 'actions'].includes(part))
+    throw new Error(`--parts takes mailbox, reopening and actions; got ${part}`);
 
 /** By subject, library and measure, with tabs between them. */
 const samples = new Map<string, number[]>();
@@ -48,9 +56,27 @@ function targetsOf(writers: number): Target[] {
   const of = (measure: string, library?: string): number => medianOf(paper, measure, library);
   const toPasted = (subject: string): number =>
     medianOf(subject, reopened) / medianOf(subject, reopened, 'pasted once');
-  const ratios: [string, number, number][] = [
-    ['guest ÷ y-webrtc', of(guest) / of(guest, 'y-webrtc'), 2.5],
-    ['guest by mailbox ÷ y-webrtc', of('a guest has all, by mailbox') / of(guest, 'y-webrtc'), 2.5],
+  const ofYjs = medianOf(subjectOf(keys, 1), firstEdit, 'y-webrtc');
+  const ofMillion = (measure: string): number => medianOf(subjectOf(1_040_000, writers), measure);
+  type Ratio = [name: string, value: number, limit: number];
+  const ratios: Ratio[] = [
+    ...[firstEdit, `${firstEdit}, by mailbox`].flatMap((measure): Ratio[] => [
+      [`${measure} ÷ y-webrtc`, of(measure) / ofYjs, 2],
+      [`${measure}, ten times the history`, medianOf(tenfold, measure) / of(measure), 1.5],
+    ]),
+    ...everydayActions.map((name): Ratio => [
+      `${name}, CPU at ten times the history`,
+      medianOf(tenfold, `CPU: ${name}`) / of(`CPU: ${name}`),
+      2,
+    ]),
+    ...allActions.flatMap((name): Ratio[] => [
+      [`${name}, MB of heap at a million keys`, ofMillion(`bytes of peak heap: ${name}`) / 1e6, 150],
+      [
+        `${name}, longest task at a million keys ÷ reopening`,
+        ofMillion(`longest task: ${name}`) / ofMillion('longest task: reopening'),
+        2,
+      ],
+    ]),
     ['guest, seconds', of(guest) / 1000, 8],
     ['downloaded, bytes a key', of('bytes downloaded until then') / keys, 4],
     ['downloaded by mailbox, bytes a key', of('bytes downloaded, by mailbox') / keys, 4],
@@ -85,7 +111,7 @@ try {
       writers,
       runs: isLong ? 1 : runs,
       isCompacted: isLong || values.compacted,
-      hasMailbox: !isLong,
+      parts,
     };
     const text = await measurePeerloom(peerloom, plan, noteFor(subject), noteFor(subject, 'pasted once'));
     // y-webrtc sends a document as one message, and Chromium's data channels limit its size.

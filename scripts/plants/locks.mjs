@@ -74,8 +74,8 @@ export const lockPlants = [
       '        taken.push(top.item);\n        const { replicaId, sequence } = top.item.batch;\n        (this.cuts ??= {})[replicaId] = Math.max(this.cuts[replicaId] ?? 0, sequence);',
     ],
     [
-      '#counts({ id, replicaId }: Batch): boolean {',
-      '#counts({ id, replicaId, sequence }: Batch): boolean {\n    if (sequence <= this.#aside.cuts?.[replicaId]) return true;',
+      "counts({ id, replicaId }: Pick<Batch, 'id' | 'replicaId'>): boolean {",
+      'counts({ id, replicaId, sequence }: Batch): boolean {\n    if (sequence <= this.#aside.cuts?.[replicaId]) return true;',
       gate,
     ],
   ),
@@ -143,13 +143,6 @@ export const lockPlants = [
     'if (config.gate?.isReader === true) return;',
     '',
   ]),
-  plant(
-    'lock8-unsigned-words',
-    1034,
-    'a newcomer under a lock asks for a first look',
-    'src/replica/replica.ts',
-    ['if (this.gate === undefined) this.#parts.peerNetwork', 'this.#parts.peerNetwork'],
-  ),
   plant('lock9-key-unsealed', 1034, 'the pad that seals a key is zero', keys, [
     'byte ^ (pad[at] ?? 0)',
     'byte',

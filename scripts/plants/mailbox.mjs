@@ -1,5 +1,6 @@
 /** Bugs to plant in the exchange with a mailbox (docs/adr/0010). */
 const EXCHANGE = 'src/mailbox/exchange.ts';
+const INVENTORY = 'src/mailbox/inventory.ts';
 const plant = (name, fromSeed, says, file, ...edits) => ({
   name,
   area: 'mailbox',
@@ -18,18 +19,21 @@ export const mailboxPlants = [
     "device: isVouched ? toHex(deviceKey) : ''",
     'device: toHex(deviceKey)',
   ]),
-  plant('loss-not-noticed', 0, 'a device believes in parts that the host no longer lists', EXCHANGE, [
-    'this.#parts = parts;',
-    'this.#parts = parts = [...new Map([...this.#parts, ...parts].map(part => [part.id, part])).values()];',
+  plant('loss-not-noticed', 0, 'a device believes in parts that the host no longer lists', INVENTORY, [
+    'this.parts = parts;',
+    'this.parts = parts = [...new Map([...this.parts, ...parts].map(part => [part.id, part])).values()];',
   ]),
-  plant('notes-believed', 10, 'a part is not fetched again after the disk has lost its batches', EXCHANGE, [
-    'runs.every(({ last }) => log.has(last))',
+  plant('notes-believed', 10, 'a part is not fetched again after the disk has lost its batches', INVENTORY, [
+    'runs.every(run => isLogged(log, run))',
     'runs.length >= 0',
   ]),
-  plant('forks-by-number', 0, 'two branches of a forked log count as the same batches', EXCHANGE, [
-    'this.#log.forkedDevices.size === 0',
-    'this.#log.forkedDevices.size >= 0',
-  ]),
+  plant(
+    'forks-by-number',
+    0,
+    'two branches of a forked log count as the same batches',
+    'src/mailbox/coverage.ts',
+    ['[tip, ...log.forebearsOf(tip)]', 'log.branchesOf(log.authorOf(tip)).map(({ name }) => name)'],
+  ),
   plant(
     'anybody-replaces',
     4,

@@ -43,9 +43,7 @@ export function writeStructure(page: PageSession, transaction: Transaction): boo
 }
 
 const ordersOf = (page: PageSession, state: EditorState): TableOrder[] =>
-  page.isPreview
-    ? []
-    : tableOrders(page.crdt()).map(order => ({ ...order, from: shownPlace(heldOf(state), order.from) }));
+  tableOrders(page.crdt()).map(order => ({ ...order, from: shownPlace(heldOf(state), order.from) }));
 
 /**
  * One's own edit may if it inserts or deletes a pipe or a line break. Any remote edit may, since the page was

@@ -1,5 +1,6 @@
 /** The chunk that reads and restores a page's past. */
-export { TextTimeline } from '../../replica/documents/text-timeline.ts';
+export { LogReader } from '../../space/reading/log-reader.ts';
+export { catchUp, readTimeline, readVersion } from '../../space/reading/read-timeline.ts';
 export { labelsOf } from '../../space/tables/labels.ts';
-export { tableOrders } from '../../space/tables/order.ts';
+export { pastTableOrders } from '../../space/tables/past-order.ts';
 export { restoreVersion } from '../tables/editing.ts';

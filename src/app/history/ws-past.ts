@@ -56,7 +56,7 @@ export class WsPast extends LitElement {
     const { from } = this.#stretch(history) ?? { from: past - 1 };
     // All of the first version is new, which needs no marks.
     this.#pieces =
-      from === 0
+      from === 0 && history.start === 0
         ? [{ type: 'kept', text: history.textAt(past) }]
         : piecesOf(history.textAt(from), history.textAt(past), history.changes(from, past));
   }
@@ -67,7 +67,7 @@ export class WsPast extends LitElement {
     this.#view?.destroy();
     this.#shelf ??= this.session && new ImageShelf(this.session);
     const { history, past } = this;
-    const orders = history?.tableOrdersAt(typeof past === 'object' ? past.version : history.versionAt(past));
+    const orders = history?.tableOrdersAt(typeof past === 'object' ? past.version : past);
     this.#view = pastView(this.renderRoot as ShadowRoot, this.#pieces, this.#shelf, orders);
     box.append(this.#view.dom);
     this.#view.scrollDOM.scrollTop = scrollTop;

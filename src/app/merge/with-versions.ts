@@ -16,16 +16,11 @@ export interface VersionedText extends ShownMarkdown {
 const lineParts = /^((?:\s*(?:>|#{1,6} |[-*+] |\d+[.)] |\[[ xX]\] ))*)(.+)/gm;
 
 export function withVersions(session: Parameters<typeof openConflicts>[0], page: PageSession): VersionedText {
-  // The offsets of conflicts are not those of a preview.
-  const conflicts = page.isPreview
-    ? []
-    : openConflicts(session).filter(({ documentId }) => session.pageOf(documentId) === page);
+  const conflicts = openConflicts(session).filter(({ documentId }) => session.pageOf(documentId) === page);
   const decorate = (version: string): string =>
     version.replace(lineParts, (_, marks: string, rest: string) => marks + highlighted(rest));
   return {
-    ...(page.isPreview
-      ? { text: page.text(), toStored: at => at }
-      : shownMarkdown(page.crdt(), conflicts, decorate)),
+    ...shownMarkdown(page.crdt(), conflicts, decorate),
     legend: conflicts.length > 0 ? words.conflicts.legend : undefined,
     mark: root => {
       if (conflicts.length > 0) highlight(root, 'mark');

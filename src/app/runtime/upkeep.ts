@@ -20,7 +20,6 @@ import { cutOf } from '../../space/locks/lock-context.ts';
 import { mergeTexts } from '../merge/text/merge-texts.ts';
 import { keepTidy, tidyPage } from '../tables/tidying.ts';
 import { textSection } from '../../sync/batch.ts';
-import { readFurther } from '../../replica/history/read-further.ts';
 
 /** The log is searched once it has been quiet for this long, … */
 const quietMs = 500;
@@ -42,8 +41,8 @@ export class Upkeep {
   #length = 0;
   #grownMs = 0;
   #waitingSinceMs: number | undefined;
-  /** The search needs the log in memory from this place on. */
-  #readingFrom: number | undefined;
+  /** Where memory began when the search last needed more of the log. */
+  #lackedBefore: number | undefined;
   #personsInputs = '';
 
   /** `changed`: called when `persons` may answer differently. */
@@ -69,7 +68,7 @@ export class Upkeep {
     if (isReader || length === this.#searchedLength) return;
     if (length !== this.#length) [this.#length, this.#grownMs] = [length, nowMs];
     if (replica.delivered.at(-1)?.pack !== undefined && nowMs - this.#grownMs < packsQuietMs) return;
-    if (this.#readingFrom !== undefined && replica.past(this.#readingFrom) !== 'here') return;
+    if (this.#lackedBefore === replica.delivered.heldFrom && replica.readFurther()) return;
     this.#waitingSinceMs ??= nowMs;
     const isQuiet =
       nowMs - this.#grownMs >= quietMs &&
@@ -77,7 +76,7 @@ export class Upkeep {
     if ((!isQuiet && nowMs - this.#waitingSinceMs < patienceMs) || !this.#search()) return;
     this.#searchedLength = length;
     this.#reviewLateEdits().catch(console.error);
-    this.#waitingSinceMs = this.#readingFrom = undefined;
+    this.#waitingSinceMs = this.#lackedBefore = undefined;
   }
 
   /** False if older batches must be read from the disk first. */
@@ -87,20 +86,19 @@ export class Upkeep {
     const now = { clock: new Map(replica.clock), frontier: [...replica.frontier] };
     const isFirst = this.#searched.clock.size === 0;
     // A newcomer does not read old history from the disk: its authors' devices have searched it.
-    const window = isFirst
-      ? heldBatches(replica.delivered)
-      : windowOf(replica.delivered, now.clock, this.#searched);
-    if (window === undefined) {
-      this.#readingFrom = readFurther(replica);
+    const concurrent = isFirst ? undefined : windowOf(replica.delivered, now.clock, this.#searched, replica);
+    if (!isFirst && concurrent === undefined && replica.readFurther()) {
+      this.#lackedBefore = replica.delivered.heldFrom;
       return false;
     }
+    const window = concurrent ?? heldBatches(replica.delivered);
     const sections = window.flatMap(({ body }) => (body.type === 'operations' ? body.sections : []));
     const texts = sections.filter(({ kind }) => kind === textSection).map(({ documentId }) => documentId);
     const { length } = replica.delivered;
     for (const documentId of new Set(texts)) tidyPage(session, documentId);
     // The window lacks what that wrote.
     if (replica.delivered.length > length) return false;
-    if (!mergeTexts(session, window, isFirst)) return false;
+    if (!mergeTexts(session, window, concurrent === undefined)) return false;
     const found = lossesIn(loggedEditsOf(window), {
       catalogueId: this.#catalogueId,
       document: documentId => replica.document(documentId),

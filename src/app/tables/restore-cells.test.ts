@@ -86,11 +86,12 @@ test('History draws and restores the order that a table had', async () => {
   run(ana, moveColumn(-1));
   meet();
   const moved = asMarkdown(ana, id);
+  await history.read();
   const count = history.moments().length;
   run(ana, deleteRow);
   run(ana, moveColumn(-1));
   meet();
-  expect(ordered(history.textAt(count), history.tableOrdersAt(history.versionAt(count)))).toBe(moved);
+  expect(ordered(history.textAt(count), history.tableOrdersAt(count))).toBe(moved);
   for (const [moment, text] of [
     [count, moved],
     [1, costs],

@@ -95,11 +95,8 @@ export async function restoreDisplaced(
   const page = session.pageOf(documentId);
   // Tombstones have no text, so the rest of the row comes from the log.
   await loadTimeline();
-  if (!page.history.isRead && session.runtime !== undefined) {
-    const { readWholeLog } = await import('../../space/backup/whole-log.ts');
-    await readWholeLog(session.runtime.driver, session.runtime.replica);
-  }
-  const deletedWith = page.history.deletions();
+  await page.history.read('all');
+  const deletedWith: DeletedWith = id => page.history.deletedWith(id);
   const left: Displaced[] = [];
   page.transact(transaction =>
     transaction.untracked(() => {

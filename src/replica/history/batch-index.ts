@@ -11,6 +11,7 @@ import type { Reader, Writer } from '../../base/codec.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
+import type { Numbered } from '../../sync/branches.ts';
 import { Numbers } from '../../sync/numbers.ts';
 import type { Delivered, Shelf } from '../../sync/delivery-order.ts';
 
@@ -18,9 +19,10 @@ import type { Delivered, Shelf } from '../../sync/delivery-order.ts';
 export const indexKeyBytes = 3 * 17 * 4;
 /** A batch of size class `n` has at most `sizeUnit << n` bytes. */
 const sizeUnit = 320;
-const sizeClasses = 16;
+export const sizeClasses = 16;
 
 type Log = Pick<Batch, 'replicaId' | 'incarnation'>;
+type Branches = Pick<BatchLog, 'branchNamed' | 'branchesOf' | 'forked'>;
 type Column = Uint16Array | Uint32Array;
 
 const bytesOf = ({ buffer, byteOffset, byteLength }: Column): Uint8Array =>
@@ -31,6 +33,20 @@ function fillRange(numbers: Uint32Array, index: number, from: number, to: number
   for (let number = from; number < to; number++) numbers[index + number - from] = number;
   return index + to - from;
 }
+
+/** Run-length encodes the entries of an index. */
+export function writeOrder(writer: Writer, entries: Column): Writer {
+  const size = entries.length;
+  for (let from = 0, to = 0; from < size; from = to) {
+    const entry = entries[from] as number;
+    while (to < size && entries[to] === entry) to++;
+    if (to - from === 1) writer.varUint(2 * entry);
+    else writer.varUint(2 * entry + 1).varUint(to - from);
+  }
+  return writer;
+}
+
+export const sizeClassOf = ({ bytes }: Batch): number => 32 - Math.clz32(bytes.length / sizeUnit);
 
 /** A record beside the packs, with the fingerprints of `from <= place < to`. */
 interface Block {
@@ -52,7 +68,7 @@ export class BatchIndex implements Shelf {
   loadedFrom = 0;
   /** The places of the ids that opening looks up: the ends of logs, and what seals name. */
   readonly pinned = new Map<BatchId, number>();
-  readonly #log: Pick<BatchLog, 'branchNamed'>;
+  readonly #log: Branches;
   readonly #key = new Uint32Array(indexKeyBytes / 4);
   #lastSequence = 0;
   readonly #numberOfLog = new Map<ReplicaId, number>();
@@ -62,21 +78,46 @@ export class BatchIndex implements Shelf {
   #entries: Uint16Array | Uint32Array = new Uint16Array();
 
   /** `key`: `indexKeyBytes` random bytes. */
-  constructor(log: Pick<BatchLog, 'branchNamed'>, key: Uint8Array) {
+  constructor(log: Branches, key: Uint8Array) {
     this.#log = log;
     bytesOf(this.#key).set(key);
   }
 
-  add({ id, replicaId, incarnation, bytes }: Batch): void {
+  /** The entry of each batch. */
+  get order(): Column {
+    return this.#entries.subarray(0, this.size);
+  }
+
+  /** Adds batches whose fingerprints are unknown. Their `entries` number the logs as `logs` does. */
+  addUnknown(entries: Uint16Array, logs: readonly Log[]): void {
+    const numbers = logs.map(log => this.#numberOfLog.get(log.replicaId) ?? this.#addLog(log));
+    const renumbered = Uint32Array.from(
+      { length: sizeClasses * logs.length },
+      (_, entry) =>
+        sizeClasses * (numbers[Math.floor(entry / sizeClasses)] as number) + (entry % sizeClasses),
+    );
+    this.#reserve(Math.max(this.#high.length, this.size + entries.length));
+    const ours = this.#entries.subarray(this.size);
+    for (let at = 0; at < entries.length; at++) ours[at] = renumbered[entries[at] as number] as number;
+    this.size += entries.length;
+  }
+  /** For the index of a verifier on this device. */
+  get key(): Uint8Array {
+    return bytesOf(this.#key).slice();
+  }
+
+  add(batch: Batch): void {
+    const { id, replicaId, incarnation } = batch;
     if (this.size === this.#high.length) this.#reserve(this.size + (this.size >> 4));
     const place = this.size++;
     this.#set(place, id);
     const log = this.#numberOfLog.get(replicaId) ?? this.#addLog({ replicaId, incarnation });
-    this.#entries[place] = sizeClasses * log + 32 - Math.clz32(bytes.length / sizeUnit);
+    this.#entries[place] = sizeClasses * log + sizeClassOf(batch);
   }
 
   /** `batch`: the one with this id, if it is at hand. Where a fingerprint is unknown, its log and number decide. */
-  placeOf(id: BatchId, batch?: Batch): number | undefined {
+  placeOf(id: BatchId, batch?: Numbered): number | undefined {
+    if (batch !== undefined && this.#isBehindFork(batch)) return this.#placeInBranches(id, batch);
     const expected = batch && (this.#log.branchNamed(batch.replicaId)?.places.at(batch.sequence) ?? Infinity);
     if ((expected ?? 0) >= this.size) return undefined;
     const { high, low } = this.#fingerprint(id);
@@ -89,6 +130,19 @@ export class BatchIndex implements Shelf {
       if (at >= 0 && this.#low[this.loadedFrom + at] === low) return this.loadedFrom + at;
     }
     return undefined;
+  }
+  #isBehindFork({ replicaId, sequence }: Numbered): boolean {
+    return (
+      this.#log.forked.has(replicaId) && sequence >= (this.#log.branchNamed(replicaId)?.places.length ?? 0)
+    );
+  }
+  /** Branches share their numbers, so only a fingerprint decides. A forked log is opened with all of them. */
+  #placeInBranches(id: BatchId, { replicaId, sequence }: Numbered): number | undefined {
+    const { high, low } = this.#fingerprint(id);
+    return this.#log
+      .branchesOf(replicaId)
+      .map(({ base, places }) => (sequence < base ? undefined : places.at(sequence - base)))
+      .find(place => place !== undefined && place < this.size && this.#holds(place, high, low));
   }
   #holds(place: number, high: number, low: number): boolean {
     return this.#high[place] === high && this.#low[place] === low;
@@ -108,11 +162,14 @@ export class BatchIndex implements Shelf {
   at(place: number): Delivered {
     const entry = this.#entries[place] as number;
     const { replicaId, incarnation } = this.logs[Math.floor(entry / sizeClasses)] as Log;
-    const places = this.#log.branchNamed(replicaId)?.places;
+    const branch = this.#log.forked.has(replicaId)
+      ? this.#log.branchesOf(replicaId).find(({ places }) => places.at(places.countBelow(place)) === place)
+      : this.#log.branchNamed(replicaId);
+    const places = branch?.places;
     // Answers ask for one place after another, each several times.
     if (places?.at(this.#lastSequence) !== place && places?.at(++this.#lastSequence) !== place)
       this.#lastSequence = places?.countBelow(place) ?? 0;
-    const sequence = this.#lastSequence;
+    const sequence = (branch?.base ?? 0) + this.#lastSequence;
     return { replicaId, incarnation, sequence, length: sizeUnit << (entry % sizeClasses) };
   }
 
@@ -139,13 +196,7 @@ export class BatchIndex implements Shelf {
   write(writer: Writer): void {
     const { size } = this;
     writer.bytes(bytesOf(this.#key)).varUint(size).bytes(this.fingerprints(this.blocksEnd, size));
-    const entries = this.#entries;
-    for (let from = 0, to = 0; from < size; from = to) {
-      const entry = entries[from] as number;
-      while (to < size && entries[to] === entry) to++;
-      if (to - from === 1) writer.varUint(2 * entry);
-      else writer.varUint(2 * entry + 1).varUint(to - from);
-    }
+    writeOrder(writer, this.order);
   }
 
   /** Fills an index that has only its `blocks`. Returns the places of each log's batches. */

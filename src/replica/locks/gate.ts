@@ -11,7 +11,6 @@ import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import type { Key, Keyring } from '../../base/keyring.ts';
 import { asideBatchesMax, lockRecordsMax } from '../../base/limits.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
-import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import {
   decodeBatch,
   recordKinds,
@@ -184,9 +183,15 @@ export class Gate {
     return batch.sequence > 0 && generationOf(batch) < this.#generation;
   }
   /** Whether a checkpoint of these logs would cover a batch that the move deletes (ERASE12). */
-  hasErased(logs: readonly Pick<Batch, 'replicaId' | 'incarnation'>[], clock: ReadonlyVectorClock): boolean {
+  hasErased(
+    logs: readonly Pick<Batch, 'replicaId' | 'incarnation'>[],
+    log: Pick<BatchLog, 'branchesOf'>,
+  ): boolean {
     return logs.some(({ replicaId, incarnation }) =>
-      this.isErased({ incarnation, sequence: (clock.get(replicaId) ?? 0) - 1 }),
+      this.isErased({
+        incarnation,
+        sequence: Math.max(...log.branchesOf(replicaId).map(({ base, places }) => base + places.length)) - 1,
+      }),
     );
   }
   /** A certificate outlives its generation: it names the author of old operations, and has a member's keys. */
@@ -259,7 +264,7 @@ export class Gate {
   ): Batch[] {
     this.#aside = new Aside();
     this.leftovers.length = 0;
-    for (const { replicaId, deviceKey } of authors) this.#certify(replicaId, deviceKey);
+    for (const { replicaId, deviceKey } of authors) this.certify(replicaId, deviceKey);
     for (const batch of batches) this.setAside(batch);
     const here = new Set(batches.map(({ id }) => id));
     return this.release(id => here.has(id) || has(id)).map(({ batch }) => batch);
@@ -282,7 +287,7 @@ export class Gate {
     const { writers } = this.#access;
     this.note(batch);
     const taken: Arrival[] = [];
-    if (this.#counts(batch)) this.#aside.take(arrival, has, taken);
+    if (this.counts(batch)) this.#aside.take(arrival, has, taken);
     else this.#aside.add(arrival);
     // If a certificate has rotted on the disk, the rest of its log has waited here for its author.
     const isCertified = batch.body.type === 'certificate' && taken.length > 0;
@@ -301,11 +306,11 @@ export class Gate {
   }
   #takeAll(has: Has, taken: Arrival[]): void {
     for (const arrival of this.#aside.items())
-      if (this.#counts(arrival.batch)) this.#aside.take(arrival, has, taken);
+      if (this.counts(arrival.batch)) this.#aside.take(arrival, has, taken);
   }
 
   /** What a device has written itself counts for it, also before its link is known. */
-  #counts({ id, replicaId }: Batch): boolean {
+  counts({ id, replicaId }: Pick<Batch, 'id' | 'replicaId'>): boolean {
     const device = this.#authors.get(replicaId)?.device ?? '';
     const isOwn = device === this.#device && !this.isReader;
     return isOwn || this.#access.writers.has(device) || this.#aside.isNamed(id);
@@ -315,7 +320,7 @@ export class Gate {
   note(batch: Batch): void {
     if (batch.body.type === 'operations') return;
     if (batch.body.type === 'certificate') {
-      this.#certify(batch.replicaId, batch.body.deviceKey);
+      this.certify(batch.replicaId, batch.body.deviceKey);
       const device = toHex(batch.body.deviceKey);
       if (this.#access.writers.has(device))
         this.#generations.set(device, Math.max(generationOf(batch), this.#generations.get(device) ?? 0));
@@ -344,7 +349,8 @@ export class Gate {
     return this.#access !== before;
   }
 
-  #certify(replicaId: ReplicaId, deviceKey: Uint8Array): void {
+  /** The replica id must have been checked against the key. */
+  certify(replicaId: ReplicaId, deviceKey: Uint8Array): void {
     if (this.#authors.has(replicaId)) return;
     const device = toHex(deviceKey);
     // Certificates cost nothing under a lock, and a reader could send them without end.

@@ -1,9 +1,11 @@
 /** Moves a disk to a new generation (ERASE5). Everything here is read from the disk, which tabs share. */
 import { assert } from '../../base/assert.ts';
-import { equalBytes, utf8 } from '../../base/bytes.ts';
+import { equalBytes, utf8, toHex } from '../../base/bytes.ts';
 import { catalogueIdOf, replicaIdOf, type BatchId } from '../../base/ids.ts';
+import { isFounderOf } from '../../base/space-keys.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import type { ErasurePort } from '../../replica/erasure-port.ts';
+import { unverifiedKey } from '../../replica/history/history.ts';
 import { isBlockKey } from '../../replica/history/batch-index.ts';
 import type { Gate } from '../../replica/locks/gate.ts';
 import type { CommitResult, StoreTransaction } from '../../storage/store.ts';
@@ -20,12 +22,14 @@ import {
 } from '../../sync/batch.ts';
 import { certificateFor } from '../../sync/certificate.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { pickedIncarnation } from '../../sync/generation.ts';
+import { pickedIncarnation, generationOf } from '../../sync/generation.ts';
 import { decodeList, encodeCarried, encodeList } from '../../sync/locks/carried.ts';
+import { rangesOf } from '../../sync/packs/key.ts';
 import { fileListIdOf } from '../files/list-id.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { Conversion } from './conversion.ts';
-import { isDamaged, keyOf, readLog, replacePacks } from './disk-log.ts';
+import { type Digest, readDigest } from './digest.ts';
+import { isDamaged, keyOf, readLog, replacePacks, type DiskLog } from './disk-log.ts';
 import { changesIn } from './operations.ts';
 import { erasedFile, tidy } from './tidy.ts';
 
@@ -38,18 +42,40 @@ const bodyBytesTarget = 128 * 1024;
 const requestsMap = 'erasures';
 
 type Body = Certificate | Operations | RecordBody;
-type Disk = Awaited<ReturnType<typeof readDisk>>;
+type Disk = Awaited<ReturnType<typeof judge>>;
+type Progress = (share: number) => void;
 
-async function readDisk({ platform, replica, credentials, keys }: SpaceRuntime) {
-  const log = await readLog(platform, keys);
+/** Reads the disk, and works out the carrier into `generation`. */
+async function convertDisk(runtime: SpaceRuntime, generation: number, progress: Progress) {
+  const streamed = await readDigest(runtime, generation, progress);
+  // A digest leaves out refused edits, which a guest of a false checkpoint must keep.
+  if (streamed !== undefined && streamed.rest.stored.packs?.includes(unverifiedKey) !== true) {
+    const disk = await judge(runtime, streamed.rest, streamed.digest);
+    const converted = convert(runtime, disk, generation);
+    // Otherwise the disk has a fork.
+    if (!converted.conversion.log.isHoldingBack && converted.conversion.log.forked.size === 0)
+      return { disk, ...converted };
+  }
+  const disk = await judge(runtime, await readLog(runtime.platform, runtime.keys));
+  return { disk, ...convert(runtime, disk, generation) };
+}
+
+async function judge({ platform, replica, credentials }: SpaceRuntime, log: DiskLog, digest?: Digest) {
   // A gate that is behind lets old batches of the disk pass.
   const keyring = credentials.keyring && { ...credentials.keyring, generation: 0 };
   const gate = (await platform.load.locks()).gateOf({ ...credentials, keyring }, platform.device.deviceKey);
   gate?.hear(replica.gate?.records.map(({ batch }) => batch.bytes) ?? []);
-  return { ...log, gate, counting: gate?.open(log.all) ?? log.all };
+  const { records = [], shelf } = digest ?? {};
+  for (const record of records) gate?.note(record);
+  const rest = log.all.filter(batch => shelf?.placeOf(batch.id, batch) === undefined);
+  return { ...log, gate, digest, counting: records.concat(gate?.open(rest) ?? rest) };
 }
 
-function convert({ platform, spaceId }: SpaceRuntime, { counting }: Disk, generation: number) {
+function convert(
+  { platform, spaceId }: SpaceRuntime,
+  { counting, digest, stored }: Disk,
+  generation: number,
+) {
   const {
     device: { deviceKey },
     disk,
@@ -62,16 +88,30 @@ function convert({ platform, spaceId }: SpaceRuntime, { counting }: Disk, genera
   );
   const replicaId = replicaIdOf(nobleCrypto, deviceKey, spaceId, disk.slot, incarnation);
   const conversion = new Conversion(
-    { spaceId, generation, deviceKey, replicaId, wallMs: clock.wallMs() },
+    {
+      spaceId,
+      generation,
+      deviceKey,
+      replicaId,
+      wallMs: clock.wallMs(),
+      isUnverified: stored.packs?.includes(unverifiedKey) === true,
+    },
     counting,
+    digest,
   );
   return { conversion, writer: { spaceId, replicaId, incarnation } };
 }
 
 /** A dry run (ERASE1). */
-export async function check(runtime: SpaceRuntime): Promise<'damaged' | 'unknown-kind' | undefined> {
-  const disk = await readDisk(runtime);
-  const { conversion } = convert(runtime, disk, (disk.gate?.generation ?? 0) + 1);
+export async function check(
+  runtime: SpaceRuntime,
+  progress: Progress,
+): Promise<'damaged' | 'unknown-kind' | undefined> {
+  const { disk, conversion } = await convertDisk(
+    runtime,
+    (runtime.replica.gate?.generation ?? 0) + 1,
+    progress,
+  );
   if (
     isDamaged(disk) &&
     conversion.log.waitingCount + conversion.log.countLacked(runtime.replica.durableClock) > 0
@@ -102,17 +142,24 @@ export function prepare({ documents: sessions, replica, spaceId }: SpaceRuntime,
 }
 
 /** Resolves with the ids of what it has read. If it rejects, the old log is as it was. */
-export async function move(runtime: SpaceRuntime): Promise<ReadonlySet<BatchId>> {
+export async function move(runtime: SpaceRuntime, progress: Progress): Promise<ReadonlySet<BatchId>> {
   const { driver, keys, platform, spaceId } = runtime;
-  const disk = await readDisk(runtime);
+  const { disk, conversion, writer } = await convertDisk(
+    runtime,
+    runtime.replica.gate?.generation ?? 0,
+    progress,
+  );
   const { gate, counting } = disk;
   assert(gate !== undefined, 'only a lock starts a generation');
-  const { conversion, writer } = convert(runtime, disk, gate.generation);
+  assert(gate.generation === generationOf(writer), 'the disk has the locks that the replica follows');
   const { log, merged, stamps } = conversion;
   const hasBase = gate.bases.some(({ id }) => log.has(id));
   if (!hasBase && !gate.owesBase) throw new Error('the disk has no base yet');
 
   const bodies: Body[] = recordsOf(gate, counting);
+  // The base's signer has signed a lock, so its record counts (PACK9).
+  if (!hasBase && wasCompacted(runtime, gate, counting))
+    bodies.push({ type: 'record', kind: recordKinds.compaction, bytes: new Uint8Array() });
   for (const ofDocument of conversion.carried)
     for (const some of inGroups(
       ofDocument,
@@ -171,6 +218,20 @@ export async function move(runtime: SpaceRuntime): Promise<ReadonlySet<BatchId>>
   return new Set(disk.all.map(({ id }) => id));
 }
 
+function wasCompacted(
+  { credentials: { secret } }: SpaceRuntime,
+  gate: Gate,
+  counting: readonly Batch[],
+): boolean {
+  return counting.some(({ body, replicaId }) => {
+    const key =
+      body.type === 'record' && body.kind === recordKinds.compaction ? gate.keyOf(replicaId) : undefined;
+    if (key === undefined) return false;
+    const hasLocked = gate.records.some(({ type, signer }) => type === 'lock' && signer === toHex(key));
+    return hasLocked || (secret !== undefined && isFounderOf(nobleCrypto, secret, key));
+  });
+}
+
 /** The locks and the latest names that the new generation lacks. */
 function recordsOf(gate: Gate, counting: readonly Batch[]): RecordBody[] {
   const latest = new Map<string, Batch>();
@@ -204,16 +265,19 @@ function inGroups<Item>(items: readonly Item[], sizeOf: (item: Item) => number):
 }
 
 function transactionOf(
-  { stored, packs, loose, all }: Disk,
+  { stored, packs, skipped, loose, all }: Disk,
   gate: Gate,
   carrier: readonly Batch[],
 ): StoreTransaction {
   const stays = (batch: Batch): boolean => !gate.isErased(batch);
   const dropped = [...packs].filter(([, batches]) => batches.length === 0 || !batches.every(stays));
   const rests = new Map(dropped.map(([key, batches]) => [key, batches.filter(stays)]));
+  for (const key of skipped) rests.set(key, []);
   const replaced = replacePacks(rests);
   const kept = new Set([loose.filter(stays), ...rests.values()].flat().map(({ id }) => id));
-  const oldLogs = new Set(all.flatMap(batch => (stays(batch) ? [] : batch.replicaId)));
+  const oldLogs = new Set(
+    [...all.filter(batch => !stays(batch)), ...skipped.flatMap(rangesOf)].map(({ replicaId }) => replicaId),
+  );
   return {
     batches: [...replaced.batches, ...carrier].map(batch => ({
       ...keyOf(batch),

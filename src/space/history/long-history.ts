@@ -1,31 +1,50 @@
 /** The history of one replica with a long log: its state, and when each background job runs. */
-import type { DocumentId } from '../../base/ids.ts';
+import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { BatchIndex, indexKeyBytes } from '../../replica/history/batch-index.ts';
 import { isRecord } from '../../replica/history/checkpoint.ts';
-import { longLogBatches, type History, type Past } from '../../replica/history/history.ts';
+import {
+  longLogBatches,
+  type History,
+  type Prefix,
+  type SignatureSource,
+  unverifiedKey,
+} from '../../replica/history/history.ts';
 import type { PackDirectory } from '../../replica/history/pack-directory.ts';
+import { Segments } from '../../replica/history/segments.ts';
+import { addPiece } from '../../replica/history/shared-checkpoint.ts';
 import { Summary } from '../../replica/history/summary.ts';
 import type { HistoryPort } from '../../replica/history/history-port.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import type { PackReader } from '../../storage/store.ts';
-import { isPack, isSigned, signatureBytes, type Batch } from '../../sync/batch.ts';
+import { isSigned, signatureBytes, type Batch } from '../../sync/batch.ts';
+import { span } from '../../sync/numbers.ts';
+import { type Range, signaturesKeyOf } from '../../sync/packs/key.ts';
 import { itemsOf, type Item, type TakenPack } from '../../sync/packs/items.ts';
 import type { Platform } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { until, within } from '../until.ts';
 import { compact, dropSignatures, hasFormerFounderCompacted, isFounder, isRecordOf } from './compaction.ts';
 import { Context } from './context.ts';
+import { readPredecessors, replayPrefix } from './fork-replay.ts';
+import type { PromisedHistory } from './guest/promised-history.ts';
+import { salvage } from './guest/salvage.ts';
+import { signCheckpoint, startFrom } from './guest/start.ts';
+import { decodeUnverifiedNote } from './guest/unverified-note.ts';
 import { IndexBlocks } from './index-blocks.ts';
 import { takeNextPack, takePack } from './intake.ts';
 import { Packer } from './packer.ts';
 import { countLacked, Scrubber } from './scrubber.ts';
 import { Sender } from './sender.ts';
 import { Signatures } from './signatures.ts';
-import { span, StoredLog } from './stored-log.ts';
+import { StoredLog } from './stored-log.ts';
 
 /** Work that nobody waits for begins this long after opening, and after the last pack has come. */
 const backgroundAfterMs = 1500;
 /** Old batches stay in memory this long after the last request, since people who look back click around. */
 const recalledForMs = 60_000;
+/** Memory holds at most this many of the latest batches for a search, which is about 80 MB. */
+const recalledBatchesMax = 131_072;
 const treeAfterMs = 5000;
 const repairEveryMs = 3000;
 /** In a file, fewer batches than this are not worth a pack. */
@@ -48,6 +67,14 @@ export class LongHistory implements History {
   readonly summary: Summary;
   readonly unit: number;
   readonly index: BatchIndex;
+  readonly segments: Segments;
+  promised: PromisedHistory | undefined;
+  /** By sender, the pieces of a shared checkpoint so far. */
+  readonly #pieces = new Map<ReplicaId, Uint8Array[]>();
+  /** A shared checkpoint is being stored, which none of our own may replace. */
+  #isAdopting = false;
+  #mayNeedSalvage = false;
+  signatureSource: SignatureSource | undefined;
   readonly records: Batch[] = [];
   readonly caches = new Map<DocumentId, Uint8Array>();
   /** Undefined until it has started, which a replica that is only read never does. */
@@ -55,10 +82,15 @@ export class LongHistory implements History {
   #compaction: { records: number; access: unknown; isCompacted: boolean } | undefined;
   /** From which place on somebody wants the log in memory, and when they last asked. */
   #wanted = { from: Infinity, atMs: -Infinity };
-  #recallFailure: 'damaged' | 'failed' | undefined;
+  /** The places at which batches wait to fork a log. While there are any, memory drops nothing. */
+  readonly #forkPlaces = new Set<number>();
+  #hasForkFailed = false;
+  /** Set only while the waiting batches are released. */
+  forkPrefix: Prefix | undefined;
   /** When it started, or a pack last added to the log, which then had `#length` batches. */
   #busyMs = 0;
   #length = 0;
+  #recordCount = 0;
 
   /** Takes over from a replica that has all its batches in memory, or none yet. */
   constructor(
@@ -70,6 +102,8 @@ export class LongHistory implements History {
     this.port = port;
     this.unit = disk.longLogBatches ?? longLogBatches;
     this.index = new BatchIndex(port.log, randomBytes(indexKeyBytes));
+    // A simulated device that never packs has an infinite unit.
+    this.segments = new Segments(Math.min(this.unit, longLogBatches));
     this.log = new StoredLog(
       port,
       { ...reader, scrub: (after, count) => disk.scrub(after, count) },
@@ -79,8 +113,11 @@ export class LongHistory implements History {
       port,
       directory,
       isCompacted: () => this.isCompacted,
+      promisedFrom: () => this.promised?.firsts,
       isReceiving: () =>
-        this.index.loadedFrom > 0 || port.config.clock.monotonicMs() - this.#busyMs < treeAfterMs,
+        this.promised !== undefined ||
+        this.index.loadedFrom > 0 ||
+        port.config.clock.monotonicMs() - this.#busyMs < treeAfterMs,
       needsMerkleRoot: () =>
         this.summary.count < this.unit || port.links().some(link => !port.takesPacks(link)),
     });
@@ -91,19 +128,34 @@ export class LongHistory implements History {
   run(runtime: SpaceRuntime): void {
     const isFirst = this.#jobs === undefined;
     const { context, sender, signatures } = (this.#jobs ??= jobsOf(new Context(this, runtime), this.index));
+    if (isFirst) this.#mayNeedSalvage = this.promised === undefined && this.log.directory.hasUnverifiedNote;
     const hasPacks = this.port.inbox.packs.length > 0;
     const { delivered } = this.port.log;
     if (isFirst || (delivered.length > this.#length && delivered.at(-1)?.pack)) this.#busyMs = context.nowMs;
     this.#length = delivered.length;
+    const hasNewRecords = this.records.length !== this.#recordCount;
+    this.#recordCount = this.records.length;
+    // At once, since a lock's signer may not stay for long.
+    if (
+      hasNewRecords &&
+      !this.isCompacted &&
+      this.port.config.gate?.isBehind === false &&
+      this.mayCompact &&
+      hasFormerFounderCompacted(context, this.records)
+    )
+      context.run('compacting', () => this.compact().then(() => false));
     // Another tab may have packed before this history began.
     if (isFirst) context.run('listing', () => this.log.refresh().then(() => false));
+    this.promised?.run(context);
+    if (this.#mayNeedSalvage) context.run('salvaging', () => this.#salvage());
     if (hasPacks) context.run('unpacking', () => takeNextPack(context));
     if (sender.isDue) context.run('sending', () => sender.step());
     if (signatures.requests.size > 0) context.run('sending signatures', () => signatures.answerNext());
   }
 
   tick(isClosing = false): void {
-    if (this.#jobs === undefined) return;
+    // While history is promised, the disk keeps the shared checkpoint, and nothing can be read back.
+    if (this.#jobs === undefined || this.promised !== undefined || this.#isAdopting) return;
     const { context, packer, scrubber, signatures, blocks } = this.#jobs;
     const { port, log, summary } = this;
     const { packs, unsigned, damaged } = log.directory;
@@ -114,10 +166,12 @@ export class LongHistory implements History {
     const { delivered } = port.log;
     this.trimMemory();
     if (isPlain && (isCalm || isClosing)) port.checkpoint(this, isClosing);
-    // The move deletes this log. A job would store parts of it again, or report them as lost.
-    if (isClosing || port.config.gate?.isBehind === true) return;
+    if (isClosing) return;
     if (this.index.loadedFrom > 0 && (isCalm || port.log.waitingCount > 0))
       context.run('loading the index', () => blocks.load().then(() => false));
+    if (this.#forkPlaces.size > 0) context.run('forking', () => this.#fork());
+    // The move deletes this log. A job would store parts of it again, or report them as lost.
+    if (port.config.gate?.isBehind === true) return;
     if (!isCalm || this.index.loadedFrom > 0) return;
 
     summary.tick(nowMs);
@@ -133,16 +187,12 @@ export class LongHistory implements History {
     if (log.lost.size + damaged.size > 0) context.run('repairing', () => scrubber.repair(), repairEveryMs);
     if (this.isCompacted) {
       if (packs.size > unsigned.size) context.run('compacting', () => dropSignatures(context));
-    } else if (unsigned.size > 0) {
-      if (this.mayCompact && hasFormerFounderCompacted(context, this.records))
-        context.run('compacting', () => this.compact().then(() => false));
-      else context.run('fetching signatures', () => signatures.fetchNext(), 500);
-    }
+    } else if (unsigned.size > 0) context.run('fetching signatures', () => signatures.fetchNext(), 500);
   }
 
-  /** A fork, or an earlier version's snapshot that is not yet proven, needs the batches where they are. */
+  /** A fork that is set aside, or an earlier version's snapshot that is not yet proven, needs the batches where they are. */
   get #isPlain(): boolean {
-    return this.port.isVerified && !this.port.hasForks;
+    return this.port.isVerified && !this.port.hasForkAside;
   }
 
   get #context(): Context {
@@ -158,6 +208,10 @@ export class LongHistory implements History {
       // A lock may have cut it off when the pack's signatures were fetched.
       if (!isSigned(batch)) log.directory.setSigned(batch.pack.key, false);
     }
+    if (isRepair && this.promised !== undefined) {
+      this.promised.stored();
+      return;
+    }
     if (isRepair) {
       log.lost.delete(this.port.log.delivered.placeOf(batch.id, batch) ?? -1);
       this.index.learn(batch);
@@ -167,6 +221,11 @@ export class LongHistory implements History {
     this.index.add(batch);
     if (isRecord(batch)) this.records.push(batch);
     const place = summary.count++;
+    if (summary.count % this.unit === 0)
+      this.segments.learn(
+        summary.count / this.unit - 1,
+        span(summary.count - this.unit, summary.count).map(at => this.port.log.delivered.at(at)),
+      );
     // Whole packs are added in idle time.
     if (summary.building?.count !== place || batch.pack !== undefined) return;
     summary.building.tree.add(batch.id);
@@ -183,7 +242,11 @@ export class LongHistory implements History {
       this.log.lost.size,
     );
   }
+  hasLost(from: number, to: number): boolean {
+    return [...this.log.lost].some(place => from <= place && place < to);
+  }
   isLost(batch: Batch): boolean {
+    if (this.promised !== undefined) return this.promised.lacks(batch);
     return (
       this.log.lost.size > 0 && this.log.lost.has(this.port.log.delivered.placeOf(batch.id, batch) ?? -1)
     );
@@ -203,39 +266,146 @@ export class LongHistory implements History {
   trimMemory(): void {
     const { delivered } = this.port.log;
     const count = Math.min(this.summary.count, this.#keptFrom, delivered.heldFrom + 32 * this.unit);
+    if (!this.#isPlain || this.#forkPlaces.size > 0) return;
+    const proofs = this.port.log.proofsOfForks().flat();
+    this.port.log.pasts.update();
     // A guest's certificate comes before all history, which uploading it would otherwise read back.
-    if (this.#isPlain) delivered.letGo(count, ({ body, pack }) => body.type !== 'operations' && !pack);
+    delivered.letGo(
+      count,
+      batch => (batch.body.type !== 'operations' && !batch.pack) || proofs.includes(batch),
+    );
   }
 
-  past(from: number): Past {
-    const atMs = this.port.config.clock.monotonicMs();
-    if (from <= this.#wanted.from) this.#wanted = { from, atMs };
-    if (this.port.log.delivered.heldFrom <= from) return 'here';
-    // A replica that was replaced runs no more jobs.
-    if (this.#jobs?.context.isOpen === false) return 'failed';
-    if (this.#recallFailure === 'damaged' && this.log.lost.size === 0) this.#recallFailure = undefined;
-    this.#jobs?.context.run('reading', () => this.#recall(), this.#recallFailure === undefined ? 0 : 10_000);
-    return this.#recallFailure ?? 'reading';
+  readFurther(): boolean {
+    if (this.promised !== undefined) return true;
+    const { heldFrom, length } = this.port.log.delivered;
+    const limit = Math.max(0, length - recalledBatchesMax);
+    if (heldFrom <= limit || this.#jobs?.context.isOpen === false) return false;
+    const further = Math.max(limit, heldFrom - Math.max(this.unit, length - heldFrom));
+    const from = this.#wanted.from < heldFrom ? this.#wanted.from : further;
+    this.#wanted = { from, atMs: this.port.config.clock.monotonicMs() };
+    this.#jobs?.context.run('reading', () => this.#recall(), this.log.lost.size === 0 ? 0 : repairEveryMs);
+    return true;
   }
 
-  async #recall(): Promise<boolean> {
+  async #recall(from = this.#keptFrom): Promise<boolean> {
     const { delivered } = this.port.log;
-    try {
-      // Without its fingerprint, a batch could be mistaken for another branch's that a stored pack holds.
+    // Without its fingerprint, a batch could be mistaken for another branch's that a stored pack holds.
+    await this.loadIndex();
+    for (let to = delivered.heldFrom; to > from && this.#context.isOpen; to -= 2 * this.unit)
+      delivered.putBack(await this.log.read(span(Math.max(from, to - 2 * this.unit), to)));
+    this.#context.flush();
+    return false;
+  }
+
+  async readSome(places: readonly number[]): Promise<(Batch | undefined)[]> {
+    const some = this.log.slice(places);
+    if (some.some(place => this.promised?.has(place))) throw new Error('the history is not verified yet');
+    if (some.some(place => this.port.log.delivered.at(place) === undefined)) {
       await this.loadIndex();
-      for (let to = delivered.heldFrom; to > this.#keptFrom && this.#context.isOpen; to -= 2 * this.unit) {
-        delivered.putBack(await this.log.read(span(Math.max(this.#keptFrom, to - 2 * this.unit), to)));
-        this.#wanted.atMs = this.#context.nowMs;
-      }
-      this.#recallFailure =
-        delivered.heldFrom > this.#keptFrom && this.log.lost.size > 0 ? 'damaged' : undefined;
+      if (this.#jobs?.context.isOpen === false) throw new Error('the replica is closed');
+    }
+    return this.log.readEach(some);
+  }
+
+  // ── Guests ────────────────────────────────────────────────────────────────────────────────────────────────
+
+  share(accepts?: (clock: ReadonlyVectorClock) => boolean): Promise<Uint8Array[]> {
+    return signCheckpoint(this.#context, this, accepts);
+  }
+
+  async takePiece(piece: Uint8Array, from: ReplicaId): Promise<void> {
+    const { runtime } = this.#context;
+    if (!runtime.wantsCheckpoint || this.#isAdopting) return;
+    const pieces = this.#pieces.get(from) ?? [];
+    this.#pieces.set(from, pieces);
+    const signed = addPiece(pieces, piece);
+    if (signed === undefined) return;
+    this.#isAdopting = true;
+    try {
+      const refusal = await startFrom(this.#context, this, signed, promised => {
+        this.promised = promised;
+        this.summary.count = this.index.size;
+        this.summary.building = undefined;
+      });
+      if (refusal !== undefined) this.port.refuse(`checkpoint: ${refusal}`, from);
+    } finally {
+      this.#isAdopting = false;
+      this.#pieces.clear();
+    }
+  }
+
+  /** Resolves once all promised history that has come is stored and verified. */
+  async verifyStored(): Promise<void> {
+    const context = this.#context;
+    const { driver, platform } = context.runtime;
+    await within(platform, repairEveryMs, driver, () => !this.port.writeQueue.isRewriting);
+    await this.promised?.advance(context);
+  }
+
+  async #salvage(): Promise<boolean> {
+    const [bytes = new Uint8Array()] = await this.log.disk.readPacks([unverifiedKey]);
+    const note = decodeUnverifiedNote(bytes);
+    if (note.ok) await salvage(this.#context, note.value);
+    this.#mayNeedSalvage = false;
+    return false;
+  }
+
+  // ── Forks ─────────────────────────────────────────────────────────────────────────────────────────────────
+
+  packsOfBranches(): string[] {
+    const { log } = this.port;
+    const isCounted = ({ replicaId, from, count }: Range): boolean =>
+      log.branchesOf(replicaId).some(({ base, places }) => from + count <= base + places.length);
+    const hasBranch = ({ replicaId, from, count }: Range): boolean =>
+      from + count > (log.clock.get(replicaId) ?? 0);
+    // A number does not say in which branch a batch is that waits.
+    if (log.waitingCount > 0) return [];
+    return [...this.log.directory.packs].flatMap(([key, ranges]) =>
+      ranges.every(isCounted) && ranges.some(hasBranch) ? signaturesKeyOf(key) : [],
+    );
+  }
+
+  prepareFork(place: number): boolean {
+    const isReady = this.forkPrefix ? this.#forkPlaces.has(place) : this.port.log.delivered.isWhole;
+    if (isReady || this.forkPrefix) return isReady;
+    this.#forkPlaces.add(place);
+    if (this.promised === undefined) this.#jobs?.context.run('forking', () => this.#fork());
+    return false;
+  }
+  get isPreparingFork(): boolean {
+    return this.#forkPlaces.size > 0 && !this.#hasForkFailed && this.promised === undefined;
+  }
+
+  async #fork(): Promise<boolean> {
+    const context = this.#context;
+    const { log } = this.port;
+    const { splits } = log;
+    const places = [...this.#forkPlaces];
+    const first = Math.min(...places);
+    if (places.length === 0) return false;
+    try {
+      await this.#recall(first);
+      if (log.delivered.heldFrom > first) throw new Error('a part of the history is lost');
+      for (const place of places) log.delivered.putBack(await readPredecessors(context, place));
+      const prefix = await replayPrefix(context, first);
+      // Pending edits hold a fork back too, and the replay would have been in vain.
+      const isDue = (): boolean => !context.isOpen || !context.runtime.replica.isBatching;
+      while (!isDue()) await until(context.runtime.driver, isDue);
+      if (!context.isOpen || log.splits !== splits || this.#forkPlaces.size > places.length) return true;
+      this.forkPrefix = prefix;
       this.port.releaseWaiting();
-      return false;
+      this.forkPrefix = undefined;
+      this.#forkPlaces.clear();
+      this.#hasForkFailed = false;
+      // One fork may have uncovered another.
+      this.port.releaseWaiting();
+      return true;
     } catch (error) {
-      this.#recallFailure = 'failed';
+      this.#hasForkFailed = true;
       throw error;
     } finally {
-      this.#context.flush();
+      context.flush();
     }
   }
 
@@ -258,22 +428,13 @@ export class LongHistory implements History {
     this.#jobs?.signatures.message(link, bytes);
   }
 
-  itemsOf(batches: readonly Batch[]): Item[] {
-    return itemsOf(this.port.config.crypto, batches, this.isCompacted ? exportedPackMin : Infinity);
+  itemsOf(batches: readonly Batch[], packs = this.isCompacted): Item[] {
+    return itemsOf(this.port.config.crypto, batches, packs ? exportedPackMin : Infinity);
   }
   /** For a mailbox, which must know what each pack has proved to hold. */
   takePack(bytes: Uint8Array): Promise<TakenPack | undefined> {
     const context = this.#context;
     return takePack(context, bytes, this.port.config.replicaId).finally(() => context.flush());
-  }
-  /** Records are repeated outside their packs, since locks are read before anything else. */
-  export(batches: readonly Batch[]): Uint8Array[] {
-    return this.itemsOf(batches)
-      .flatMap(item => [
-        item,
-        ...(isPack(item.bytes) ? item.batches.filter(({ body }) => body.type === 'record') : []),
-      ])
-      .map(({ bytes }) => bytes);
   }
 
   // ── Compaction ────────────────────────────────────────────────────────────────────────────────────────────

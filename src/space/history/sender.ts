@@ -21,6 +21,9 @@ export class Sender {
   /** A pack reaches into the next answers, which need not send it again. */
   readonly #progress = new WeakMap<Link, { readonly sent: Set<string>; last: number; atMs: number }>();
 
+  /** Each link gets one checkpoint at most. */
+  readonly #offered = new WeakSet<Link>();
+
   constructor(context: Context) {
     this.#context = context;
   }
@@ -40,8 +43,15 @@ export class Sender {
     const answer = this.#queue.shift();
     if (answer === undefined) return false;
     if (!port.links().includes(answer.link)) return true;
-    if (await (port.takesPacks(answer.link) ? this.#sendPacked(answer) : this.#sendSigned(answer)))
-      answer.given();
+    const { link, places } = answer;
+    const { promised, unit } = this.#context.state;
+    if (port.wantsCheckpoint(link) && link.clock.behind >= unit && !this.#offered.has(link)) {
+      this.#offered.add(link);
+      this.#send(link, await this.#context.state.share());
+    }
+    const held = promised ? { ...answer, places: places.filter(place => !promised.has(place)) } : answer;
+    const isSent = await (port.takesPacks(link) ? this.#sendPacked(held) : this.#sendSigned(held));
+    if (isSent && held.places.length === places.length) answer.given();
     this.#context.flush();
     return true;
   }
@@ -63,7 +73,7 @@ export class Sender {
     const sent = this.#sentOn(link, places);
     // A few batches go with their signatures, which saves the peer a second request.
     const packedMin = unit / 4;
-    const isForked = port.hasForks;
+    const { hasForkAside } = port;
     const loose: number[] = [];
     let missing = 0;
     const sendLoose = async (): Promise<void> => {
@@ -75,7 +85,10 @@ export class Sender {
       );
     };
     for (const place of places) {
-      const key = isForked ? undefined : log.directory.keyAt(port.log.at(place));
+      const position = port.log.at(place);
+      // A pack with this number may hold another branch.
+      const isAmbiguous = hasForkAside || port.log.nameAt(place) !== position.replicaId;
+      const key = isAmbiguous ? undefined : log.directory.keyAt(position);
       if (key !== undefined && sent.has(key)) continue;
       if (key === undefined || places.length < packedMin) {
         loose.push(place);

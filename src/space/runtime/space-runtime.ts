@@ -33,7 +33,7 @@ import {
 import { PlatformDriver } from './platform-driver.ts';
 import type { HostEvent, InitialState, OpenedPlatform, Platform, Seat } from './platform.ts';
 import type { ReopenReason, Service } from './service.ts';
-import { longLogBatches } from '../../replica/history/history.ts';
+import { longLogBatches, wantsCheckpointField } from '../../replica/history/history.ts';
 import type { HistoryEngine } from '../history/open.ts';
 import { retry } from './retry.ts';
 
@@ -48,6 +48,8 @@ export interface RuntimeOptions {
   readonly accepts?: (next: Replica, previous: Replica) => boolean;
   /** Uses the snapshot even after a crash, although peers cannot be asked before the log is read. */
   readonly prefersSnapshot?: boolean;
+  /** A guest of a long history takes a writer's word for its state, and verifies that afterwards (START1). */
+  readonly startsFromCheckpoint?: boolean;
   /** Nobody can be asked, so a link that the device was given is followed to any founder. */
   readonly trustsLinks?: boolean;
   /** Goes on if news of a lock has come and the code of locks does not load. */
@@ -75,6 +77,8 @@ export class SpaceRuntime {
   #isSwitchedOn = true;
   #isProtected = false;
   #mustReopen = false;
+  /** The disk had nothing of other devices, and no replica since has had a long log. */
+  #isNewcomer: boolean;
   /** The disk may have lost the tail of our log, and peers have not been asked yet. */
   #isTailInDoubt: boolean;
   /** The latest request to reopen. Earlier ones give up. */
@@ -113,6 +117,11 @@ export class SpaceRuntime {
     this.#seat = seatOf(platform, stored);
     this.#profile = options.profile;
     this.#isTailInDoubt = isTailInDoubt(initial);
+    this.#isNewcomer =
+      !isFounder &&
+      stored.packs === undefined &&
+      stored.agreement.length === 0 &&
+      replica.status().devices.length === 0;
     this.driver = new PlatformDriver(replica, platform, effect => this.#onEffect(effect));
     this.documents = this.use(new SpaceDocuments(this.driver, platform.clock));
     this.locks = this.use(new LocksService(this, chunk, options));
@@ -131,13 +140,32 @@ export class SpaceRuntime {
   }
   #runHistory(): void {
     const { platform, replica } = this;
-    const isLong = replica.delivered.length >= (platform.disk.longLogBatches ?? longLogBatches);
+    const long = platform.disk.longLogBatches ?? longLogBatches;
+    const isLong = replica.delivered.length >= long;
+    if (isLong && this.wantsCheckpoint) {
+      this.#isNewcomer = false;
+      queueMicrotask(
+        () => this.driver.isClosed || this.driver.setPresenceField(wantsCheckpointField, undefined),
+      );
+    }
     if (this.#history !== undefined) {
       if (this.#mayBeginHistory) this.#history.attach(this);
-    } else if (isLong || replica.history !== undefined || replica.historyPort.inbox.packs.length > 0)
+    } else if (
+      isLong ||
+      this.#isFarBehind(long) ||
+      replica.history !== undefined ||
+      replica.historyPort.inbox.packs.length > 0
+    )
       this.#loadingHistory ??= retry(() => this.history(), platform, this.stopped);
   }
 
+  /** A checkpoint is on its way, and the code for it can load meanwhile. */
+  #isFarBehind(batches: number): boolean {
+    return this.wantsCheckpoint && [...this.replica.links].some(({ clock }) => clock.ahead >= batches);
+  }
+  get wantsCheckpoint(): boolean {
+    return this.#isNewcomer && this.#options.startsFromCheckpoint === true;
+  }
   get state(): RuntimeState {
     return this.#state;
   }
@@ -238,6 +266,7 @@ export class SpaceRuntime {
     driver.open(this.#profile);
     driver.setAway(!host.isVisible());
     driver.setProtected(this.#isProtected);
+    if (this.wantsCheckpoint) driver.setPresenceField(wantsCheckpointField, true);
     network.enter({
       keys,
       session: this.#config.session,
@@ -293,39 +322,51 @@ export class SpaceRuntime {
     for (const service of this.#services) service.mustReopen?.(cause);
   }
 
-  /** Edits continue on the old replica while the disk is read. The swap takes one turn. */
   async #replace(request: { readonly reason: ReopenReason }): Promise<void> {
-    const { driver, locks, platform, replica: previous } = this;
-    const moves = request.reason === 'history-erased';
-    if (moves) this.#moving = locks.erasure?.move();
+    if (request.reason === 'history-erased') this.#moving = this.locks.erasure?.move();
     // A newer key may overtake a move, and must not read the disk from before it.
     if (this.#moving) await this.#moving;
+    if (this.#history === undefined || !(await this.#swap(request, 'resume')))
+      await this.#swap(request, 'load');
+  }
+
+  /**
+   * Edits continue on the old replica while the disk is read. The swap takes one turn. False if there is no
+   * checkpoint to resume from.
+   */
+  async #swap(request: { readonly reason: ReopenReason }, how: 'resume' | 'load'): Promise<boolean> {
+    const { driver, locks, platform, replica: previous } = this;
+    const moves = request.reason === 'history-erased';
     const journal: StoreTransaction[] = [];
     driver.journals.add(journal);
     try {
-      const read = await platform.disk.load();
+      const read = await platform.disk[how]();
       const keyring = await platform.disk.readKeyring();
       if (keyring === undefined && request.reason === 'key-changed')
         throw new Error('the device no longer has this space');
       const chunk = keyring && (await platform.load.locks());
-      const open = await openerOf(platform, read, this.#history, journal);
+      const open = await (how === 'resume'
+        ? this.#history?.resumer(platform, read, journal)
+        : openerOf(platform, read, this.#history, journal));
+      if (open === undefined) return false;
       const isSuperseded = (): boolean => this.#reopening !== request;
       const isDue = (): boolean =>
         isSuperseded() || (driver.isAtRest && (request.reason === 'key-changed' || !locks.state.isMoving));
       while (!isDue()) await until(driver, isDue);
-      if (isSuperseded()) return;
+      if (isSuperseded()) return true;
 
       const stored = withJournal(read, journal);
       const credentials = { ...this.#credentials, keyring };
       const config = configOf(platform, this.#options, credentials, chunk);
       const next = open(config, stored, previous.incarnation);
+      if (next === undefined) return false;
       const isRefused =
         moves &&
         next.replicaId !== previous.replicaId &&
         !this.#options.reopensInPlace('key-changed', this.#state);
       if (isRefused || this.#options.accepts?.(next, previous) === false) {
         this.requireReopen();
-        return;
+        return true;
       }
       for (const service of this.#services) service.detach?.();
       this.#config = config;
@@ -337,6 +378,7 @@ export class SpaceRuntime {
       locks.resume();
       this.#connect();
       for (const service of this.#services) service.attach?.(previous, request.reason);
+      return true;
     } finally {
       driver.journals.delete(journal);
     }

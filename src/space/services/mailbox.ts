@@ -10,6 +10,7 @@ import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { Exchange } from '../../mailbox/exchange.ts';
 import { Handover } from '../../mailbox/handover.ts';
 import { mailboxKeysOf, type MailboxKeys } from '../../mailbox/keys.ts';
+import type { SignatureSource } from '../../replica/history/history.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import type { Mailbox, MailboxFailure, MailboxStatus } from '../mailbox/mailbox.ts';
@@ -32,6 +33,10 @@ const leftToAuthorMs = 6000;
 /** Somebody who never pauses uploads this often. */
 const delayMaxMs = 20_000;
 const pollMs = { on: 15_000, off: 60_000 };
+/** Between two steps of archiving, so that the page and the line get a pause. */
+const archiveRestMs = 500;
+/** Closing lets a step of archiving go on this long. A script may never stay for longer. */
+const archivedWithinMs = 2000;
 /** After a failure, doubling up to `pollMs.off`. */
 const retryMs = 2000;
 /** How long `sync` waits for the disk: only what is stored may be uploaded. */
@@ -47,6 +52,7 @@ interface Opened {
   readonly handover: Handover;
   readonly files: MailboxFiles;
   readonly ports: MailboxPorts;
+  readonly signatures: SignatureSource;
 }
 
 export interface MailboxOptions {
@@ -83,7 +89,13 @@ export class MailboxService implements Mailbox, Service {
   #isSigningOff = false;
   #status: MailboxStatus;
   /** The replica as it was after its last step. */
-  #seen: { replica?: Replica; length: number; isOnline?: boolean; isBatching?: boolean } = { length: 0 };
+  #seen: {
+    replica?: Replica;
+    length: number;
+    isOnline?: boolean;
+    isBatching?: boolean;
+    isPromised?: boolean;
+  } = { length: 0 };
   #pendingSinceMs: number | undefined;
   #hasOwnPending = false;
   #cancelTimer: (() => void) | undefined;
@@ -232,6 +244,10 @@ export class MailboxService implements Mailbox, Service {
     if (isLockPending || (!isCurrent && (this.#uploads || this.#options.isOnByDefault))) await this.catchUp();
     if (this.#isFetched && this.isSending && this.#opened?.files.isDelivered(() => false) === false)
       await within(runtime.platform, catchUpMs, runtime.driver, () => !this.isSending);
+    if (runtime.replica.history !== undefined)
+      await new Promise<void>(
+        resolve => void this.#running.then(runtime.platform.after(archivedWithinMs, resolve)).then(resolve),
+      );
     this.close();
   }
   close(): void {
@@ -256,8 +272,9 @@ export class MailboxService implements Mailbox, Service {
   }
   /** A device that has yet to move neither uploads nor withdraws anything (ERASE3, ERASE5). */
   get #mayPut(): boolean {
-    const { isReader, gate } = this.#runtime.replica;
-    return !isReader && gate?.isBehind !== true;
+    const { isReader, gate, history } = this.#runtime.replica;
+    // What builds on promised history could be useless to everybody else (MAIL18).
+    return !isReader && history?.promised === undefined && gate?.isBehind !== true;
   }
 
   /** Called after every step of the replica, so it does little unless the log has grown. */
@@ -265,11 +282,15 @@ export class MailboxService implements Mailbox, Service {
     const { replica } = this.#runtime.driver;
     const { isOnline, isBatching, delivered } = replica;
     const seen = this.#seen;
-    const isBack = replica !== seen.replica || (isOnline && seen.isOnline === false);
+    const isPromised = replica.history?.promised !== undefined;
+    const isBack =
+      replica !== seen.replica ||
+      (seen.isPromised === true && !isPromised) ||
+      (isOnline && seen.isOnline === false);
     const hasGrown = delivered.length !== seen.length;
     if (this.#isClosed) this.close();
     else if (isBack || hasGrown || isOnline !== seen.isOnline || isBatching !== seen.isBatching) {
-      this.#seen = { replica, length: delivered.length, isOnline, isBatching };
+      this.#seen = { replica, length: delivered.length, isOnline, isBatching, isPromised };
       // Somebody may just have switched it on.
       if (isBack || (this.#isOn && !this.#status.isOn)) void this.sync();
       else if (hasGrown && this.#uploads && this.#failures === 0) {
@@ -302,8 +323,17 @@ export class MailboxService implements Mailbox, Service {
       this.#updateStatus();
       return this.#status;
     });
-    this.#running = turn;
+    this.#running = turn.then(() => this.#archive()).catch(() => undefined);
     return turn;
+  }
+
+  /** Nobody waits for it, so it follows an exchange that has ended well, and gives way to the next. */
+  async #archive(): Promise<void> {
+    const opened = this.#opened;
+    const isIdle =
+      this.#failure === undefined && this.#next === undefined && this.#holdsAll && !this.#isClosed;
+    if (opened === undefined || !isIdle || !this.#isOn || !this.#mayPut) return;
+    if (await run(opened.exchange.archive.step())) this.#syncIn(archiveRestMs);
   }
   #plan(): void {
     this.#cancelTimer?.();
@@ -333,6 +363,8 @@ export class MailboxService implements Mailbox, Service {
     let failure = await this.#fetch(exchange);
     this.#isFetched = failure === undefined;
     this.#fetchedInto = replica;
+    if (replica.history !== undefined && exchange.covered > 0)
+      replica.history.signatureSource = opened.signatures;
     if (failure === undefined && this.#options.isOnByDefault && this.#entry === undefined) this.setOn(true);
     if (failure === undefined && this.#mayPut) await this.#handOver(opened);
     if (failure === undefined && this.#uploads) {
@@ -386,7 +418,17 @@ export class MailboxService implements Mailbox, Service {
         changed: () => this.#updateStatus(),
       },
     );
-    return (this.#opened = { replica, keys, exchange, files, ports, handover: new Handover(ports) });
+    const signatures: SignatureSource = async batches =>
+      replica.isOnline ? run(exchange.archive.signaturesOf(batches)) : undefined;
+    return (this.#opened = {
+      replica,
+      signatures,
+      keys,
+      exchange,
+      files,
+      ports,
+      handover: new Handover(ports),
+    });
   }
 
   /**
@@ -464,7 +506,7 @@ export class MailboxService implements Mailbox, Service {
       hasLooked: this.#isFirstFetchDone,
       failure,
       isFetched: this.#isFetched,
-      isIncomplete: exchange?.isIncomplete === true || lacksLock,
+      isIncomplete: exchange?.isIncomplete === true || lacksLock || replica.history?.promised !== undefined,
       isLockRefused: handover?.state === 'refused',
       isLockPending: !isHandedOver && wasEverOn && replica.gate !== undefined && this.#isOffered !== false,
       hasLeftovers: handover?.hasLeftovers === true,

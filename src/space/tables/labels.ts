@@ -6,6 +6,7 @@
  * deletion are recognized. All data is in the marks' names, because erasing history keeps those.
  */
 import { opKey, type OpId } from '../../crdt/context.ts';
+import type { MarkOp } from '../../crdt/text/messages.ts';
 import { comparePoints, indexOfPoint, pointOf } from '../../crdt/text/points.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
@@ -67,14 +68,14 @@ export function labelsOf(text: Text): Labels {
   if (version === undefined) return none;
   let known = cache.get(text);
   if (known?.version !== version) {
-    known = { version, labels: decodeLabels(text) };
+    known = { version, labels: decodeLabels(text, text.extras?.marks.ops() ?? []) };
     cache.set(text, known);
   }
   return known.labels;
 }
 
-function decodeLabels({ extras, tree }: Text): Labels {
-  const records = (extras?.marks.ops() ?? [])
+export function decodeLabels({ tree }: Text, marks: readonly MarkOp[]): Labels {
+  const records = marks
     .flatMap(op => {
       const [first, time = '', ...fields] = op.name.split(' ');
       return first === prefix && /^\d{1,15}$/.test(time) ? [{ op, time: Number(time), fields }] : [];

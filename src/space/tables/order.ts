@@ -49,10 +49,11 @@ function replay(
 
 /** Of the tables in which something was moved, in text order. */
 export function tableOrders(text: Text): TableOrder[] {
-  const all = [...labelsOf(text).moves.values()];
-  if (all.length === 0) return [];
-  const markdown = text.toString();
-  const pipes = pipesOf(text);
+  const moves = [...labelsOf(text).moves.values()];
+  return moves.length === 0 ? [] : ordersAfter(moves, text.toString(), pipesOf(text));
+}
+
+export function ordersAfter(all: readonly Move[], markdown: string, pipes: readonly Pipe[]): TableOrder[] {
   const orders: TableOrder[] = [];
   for (const table of new Set(all.map(move => move.table))) {
     const own = pipes.filter(pipe => pipe.table === table);

@@ -4,25 +4,20 @@ import { exportedMarkdown } from '../../../workspace/model/shown-markdown.ts';
 import { partsOfPage, type Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 
-const textOf = (session: SpaceSession, documentId: DocumentId): string => {
-  const page = session.pageOf(documentId);
-  return page.isPreview ? page.text() : exportedMarkdown(session, documentId);
-};
-
 export function begin(): void {
   // With a caret, and nothing else.
 }
 /** A page goes by its first line, which says that this is a copy. */
 export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): void {
-  const text = textOf(session, from);
+  const text = exportedMarkdown(session, from);
   const line = /\S[^\n]*/.exec(text);
   const end = line === null ? 0 : line.index + line[0].trimEnd().length;
   const insert = end === 0 ? text : `${text.slice(0, end)} (copy)${text.slice(end)}`;
   if (insert !== '') session.pageOf(to).edit([{ from: 0, to: 0, insert }]);
 }
-export const asMarkdown = textOf;
+export const asMarkdown = exportedMarkdown;
 export function asJson(session: SpaceSession, documentId: DocumentId): { readonly text: string } {
-  return { text: textOf(session, documentId) };
+  return { text: exportedMarkdown(session, documentId) };
 }
 export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
   return partsOfPage(session.pageOf(documentId).text());

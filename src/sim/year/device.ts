@@ -1,5 +1,5 @@
 /** A device in a virtual world: its keys, its disk, and a platform for each run. */
-import { concatBytes, fromHex, toHex } from '../../base/bytes.ts';
+import { concatBytes, fromHex, toHex, equalBytes } from '../../base/bytes.ts';
 import { firstPageIdOf } from '../../base/ids.ts';
 import { foundedSecret, type SpaceLink } from '../../base/space-keys.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
@@ -50,22 +50,22 @@ export class VirtualDevice {
   #link: SpaceLink;
   protected readonly world: VirtualWorld;
 
-  /** Without a link, it founds a space. */
-  constructor(world: VirtualWorld, name: string, link?: string) {
+  /** Without a link, it founds a space. `device`: its keys, if it has other spaces too. */
+  constructor(world: VirtualWorld, name: string, link?: string, device?: Device) {
     const { randomBytes } = world.system;
     const deviceKey = randomBytes(32);
     const sealingSecret = randomBytes(32);
     const agree = (theirs: Uint8Array) => Promise.resolve(ciphers.curves.agree(sealingSecret, theirs));
     this.name = name;
     this.world = world;
-    this.device = {
+    this.device = device ?? {
       deviceKey,
       sealingKey: ciphers.curves.sealingKeyOf(sealingSecret),
       sign: signerOf(deviceKey),
       agree,
     };
     this.disk = new VirtualDisk(world);
-    this.#link = { secret: foundedSecret(nobleCrypto, deviceKey, randomBytes(16)) };
+    this.#link = { secret: foundedSecret(nobleCrypto, this.device.deviceKey, randomBytes(16)) };
     if (link !== undefined) this.invite(link);
   }
   /** Before the first `open`. */
@@ -194,7 +194,11 @@ export class VirtualDevice {
       ...sealing,
       verify: isSignedBy,
       cipher: (operation, key, bytes) =>
-        Promise.resolve(operation === 'encrypt' ? concatBytes(key, bytes) : bytes.slice(key.length)),
+        operation === 'encrypt'
+          ? Promise.resolve(concatBytes(key, bytes))
+          : equalBytes(key, bytes.subarray(0, key.length))
+            ? Promise.resolve(bytes.slice(key.length))
+            : Promise.reject(new Error('wrong key')),
       request: async (_server, request, signal) => {
         if (signal.aborted || (this.isProbe && request.type === 'put'))
           return { type: 'refused', reason: 'unreachable' };

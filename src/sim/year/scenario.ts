@@ -2,6 +2,8 @@
 import { fromSeeds, type AsyncScenario } from '../scenario.ts';
 import { TraceHash } from '../trace-hash.ts';
 import { Club } from './club.ts';
+import { runPeople } from './people/neighbours.ts';
+import { episodes, planPeople } from './people/plan.ts';
 import { features, pairs, planYear, type YearPlan } from './plan.ts';
 import { inSteps, type Story } from './steps.ts';
 import { violationIn } from './violation.ts';
@@ -28,6 +30,9 @@ export async function runYear(plan: YearPlan): Promise<Story> {
   };
 }
 
+const clubAct = inSteps(planYear, runYear);
+const peopleAct = inSteps(planPeople, runPeople);
+
 export const yearScenario: AsyncScenario = {
   name: 'year',
   plays: 'a year of a club on real runtimes and the real mailbox host, with removals, absences and losses',
@@ -46,9 +51,26 @@ export const yearScenario: AsyncScenario = {
       'rivalChecks',
       'erasureChecks',
       'compactions',
+      ...episodes,
+      'promiseChecks',
+      'backupChecks',
+      'lateAnswers',
+      'declinedOffers',
     ),
     ...fromSeeds(500, ...pairs),
   },
   swarm: { seeds: 16, minutes: 0 },
-  ...inSteps(planYear, runYear),
+  // Two acts, each in a world of its own: the devices of one space, and then people with several of both.
+  run: async (...args) => {
+    const first = await clubAct.run(...args);
+    if (first.violation !== undefined) return first;
+    const second = await peopleAct.run(...args);
+    return {
+      ...second,
+      hash: first.hash,
+      atMs: first.atMs + second.atMs,
+      counts: { ...second.counts, ...first.counts },
+    };
+  },
+  shrink: async (...args) => (await clubAct.shrink(...args)) ?? peopleAct.shrink(...args),
 };

@@ -26,6 +26,8 @@ export class VirtualWorld {
   /** The longest that a disk operation stalls. With 0, disks take fixed times. */
   diskStallMs = 0;
   nowMs = 0;
+  /** Added to the wall clock alone, so that weeks can pass for open devices without running each timer. */
+  skippedMs = 0;
   events = 0;
   readonly #timers = new EventHeap();
 
@@ -33,7 +35,10 @@ export class VirtualWorld {
     const random = (this.random = new SeededRandom(seed));
     this.system = {
       random,
-      clock: { monotonicMs: () => this.nowMs, wallMs: () => Date.UTC(2030, 0) + Math.floor(this.nowMs) },
+      clock: {
+        monotonicMs: () => this.nowMs,
+        wallMs: () => Date.UTC(2030, 0) + this.skippedMs + Math.floor(this.nowMs),
+      },
       randomBytes: length => Uint8Array.from({ length }, () => random.below(256)),
       after: (ms, run) => {
         let isCancelled = false;

@@ -7,7 +7,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { fromHex } from '../../src/base/bytes.ts';
 import { isWeakKey } from '../../src/base/weak-keys.ts';
 import { admit, chargesOf, pageOf } from '../../src/mailbox/admission.ts';
-import { mailboxNameOf } from '../../src/mailbox/keys.ts';
+import { mailboxNameOf, mayPut } from '../../src/mailbox/keys.ts';
 import {
   decodeRequest,
   encodeAnswer,
@@ -19,6 +19,7 @@ import {
   type Fetch,
   type Put,
   type Refusal,
+  keptDaysHeader,
 } from '../../src/mailbox/messages.ts';
 import type { MailboxHost, MailboxParts } from '../server.ts';
 import { TokenBuckets } from '../token-buckets.ts';
@@ -117,7 +118,8 @@ export class Mailboxes implements MailboxHost {
       'content-type': 'application/octet-stream',
       'content-length': body.length,
       [fileLimitHeader]: Math.floor(limits.mailboxFileMegabytes * megabyte),
-      'access-control-expose-headers': fileLimitHeader,
+      [keptDaysHeader]: limits.mailboxDays,
+      'access-control-expose-headers': `${fileLimitHeader}, ${keptDaysHeader}`,
     });
     response.end(body);
     await closed;
@@ -161,6 +163,7 @@ export class Mailboxes implements MailboxHost {
     const id = partIdOf(hashing, value.owner, value.bytes);
     if (!this.#verify(fromHex(value.owner), signedPut(value, id), value.signature))
       return refused('signature');
+    if (!mayPut(hashing, value.token, value.owner)) return refused('not-owner');
     return this.#inTurn(name, () => this.#put(name, value, id, address));
   }
 

@@ -66,9 +66,9 @@ export class FileParts {
     const put = own.length === 0 ? undefined : yield* this.#put(placeholder, own);
     return typeof put === 'string' ? put : undefined;
   }
-  *withdraw(): Steps<MailboxFailure | undefined> {
+  *withdraw(kept: ReadonlySet<string> = new Set()): Steps<MailboxFailure | undefined> {
     const fetched = yield* this.fetch([]);
-    return typeof fetched === 'string' ? fetched : yield* this.prune(new Set());
+    return typeof fetched === 'string' ? fetched : yield* this.prune(kept);
   }
 
   *#put(bytes: Uint8Array, replaces: readonly string[]): Steps<Part | MailboxFailure> {

@@ -2,7 +2,7 @@
  * A mailbox's keys, which derive from the space's current storage key, and the voucher that tells
  * members which device an upload key belongs to.
  */
-import { concatBytes, fromHex, toHex, utf8 } from '../base/bytes.ts';
+import { concatBytes, fromHex, toHex, utf8, equalBytes } from '../base/bytes.ts';
 import type { Crypto } from '../base/ports.ts';
 
 export interface MailboxKeys {
@@ -48,3 +48,13 @@ export function maskDeviceKey(crypto: Crypto, keys: MailboxKeys, owner: string, 
 function derived(crypto: Crypto, { sealing }: MailboxKeys, label: string, owner: string): Uint8Array {
   return crypto.hmacSha256(sealing, concatBytes(utf8(`peerloom/mailbox-${label}/v1`), fromHex(owner)));
 }
+
+const ownedPrefix = /* @__PURE__ */ utf8('PLOWNED1');
+
+/** Of the mailbox that only `owner` may put into (MAIL23). */
+export const ownedTokenOf = (crypto: Pick<Crypto, 'sha256'>, owner: string): Uint8Array =>
+  concatBytes(ownedPrefix, crypto.sha256(fromHex(owner)).subarray(ownedPrefix.length));
+
+export const mayPut = (crypto: Pick<Crypto, 'sha256'>, token: Uint8Array, owner: string): boolean =>
+  !equalBytes(token.subarray(0, ownedPrefix.length), ownedPrefix) ||
+  equalBytes(token, ownedTokenOf(crypto, owner));

@@ -25,6 +25,8 @@ export const answerBytesMax = mailboxPageBytesMax + listedMax * 64;
 
 /** The HTTP header with the host's limit for one attached file, in bytes. */
 export const fileLimitHeader = 'peerloom-file-limit';
+/** For how many days after the last visit the host keeps a mailbox. */
+export const keptDaysHeader = 'peerloom-mailbox-days';
 
 /** A part as the host lists it. */
 export interface Part {

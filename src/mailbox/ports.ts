@@ -23,9 +23,9 @@ export function* wait<T>(value: Later<T>): Steps<T> {
 /** `not-offered`: the server keeps no mailboxes. `locked`: a lock has replaced the key of this one. */
 export type MailboxFailure = Refusal | 'unreachable' | 'not-offered' | 'locked';
 
-/** `fileBytesMax`: the host's limit for one attached file, if it names one. */
+/** `fileBytesMax`: the host's limit for one attached file, if it names one. `keptDays`: as `keptDaysHeader`. */
 export type Reply =
-  | (Answer & { readonly fileBytesMax?: number })
+  | (Answer & { readonly fileBytesMax?: number; readonly keptDays?: number })
   | { readonly type: 'refused'; readonly reason: MailboxFailure };
 
 /** What an exchange reads of a `Replica`. */

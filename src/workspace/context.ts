@@ -77,7 +77,11 @@ export class WorkspaceContext {
   async readPersons(): Promise<void> {
     const { gate, group } = this.replica;
     if (!this.catalogue.document.root.has('persons')) return;
-    await this.#persons.read(group?.view().founderKey ?? gate?.access.locks[0]?.signer, gate?.access.writers);
+    await this.#persons.read(
+      group?.view().founderKey ?? gate?.access.locks[0]?.signer,
+      gate?.access.writers,
+      this.runtime.locks.keptPersons,
+    );
   }
 
   /** From the names that devices have signed. */

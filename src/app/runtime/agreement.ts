@@ -102,14 +102,19 @@ export class JoinedGroup {
       { ...platform.device, randomBytes: platform.randomBytes, spaceId },
       () => this.#changed(),
     );
-    await this.persons.look(this.#founderKey, this.#runtime.replica.gate?.access.writers);
+    await this.persons.look(
+      this.#founderKey,
+      this.#runtime.replica.gate?.access.writers,
+      this.#runtime.locks.keptPersons,
+    );
     return this.persons;
   }
   #lookForPersons(): void {
     const { gate, group } = this.#runtime.replica;
     const { root } = this.#catalogue.document;
     this.#founderKey = group?.view().founderKey;
-    if (this.persons !== undefined) void this.persons.look(this.#founderKey, gate?.access.writers);
+    if (this.persons !== undefined)
+      void this.persons.look(this.#founderKey, gate?.access.writers, this.#runtime.locks.keptPersons);
     else if (
       root.has('persons') ||
       root.has('personQuestions') ||

@@ -130,7 +130,11 @@ export class Upkeep {
     this.persons.copy(group.client?.peekRange(personKeys, personRecordsMax) ?? []);
     const access = replica.gate?.access;
     void this.persons
-      .read(group.view()?.founderKey ?? access?.locks[0]?.signer, access?.writers)
+      .read(
+        group.view()?.founderKey ?? access?.locks[0]?.signer,
+        access?.writers,
+        this.#session.runtime?.locks.keptPersons,
+      )
       .then(isChanged => {
         if (isChanged) this.#changed();
         if (isChanged) this.#shareRights().catch(console.error);

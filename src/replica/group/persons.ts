@@ -13,7 +13,7 @@
  * out each other the first did. It names the threads that it is about, so that what is signed by
  * one that is not of the person does not begin to count when it is.
  */
-import { toHex } from '../../base/bytes.ts';
+import { toHex, fromHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
 import type { Version } from '../../consensus/machine/commands.ts';
@@ -41,6 +41,8 @@ export interface Readable {
    * device signed before the lock cannot be told from what it signs now and has another bring in.
    */
   readonly writers?: ReadonlySet<string> | undefined;
+  /** The ids of statements that count all the same, since the lock has kept them (LOCK36). */
+  readonly kept?: ReadonlySet<string> | undefined;
 }
 
 /** One device asks another whether both are the same person's. */
@@ -95,7 +97,15 @@ export class Persons {
     this.questions = questions;
     this.#founder = founder;
     this.#threads = threads;
-    for (const cut of cuts.sort((a, b) => a.revision - b.revision)) this.#cut(cut);
+    const writers =
+      readable.writers &&
+      new Set([...readable.writers].map(key => deviceIdOf(readable.crypto, fromHex(key))));
+    // A removed device can no longer act for its person, and its votes and bookings are still theirs.
+    const isRetired = (device: DeviceId): boolean =>
+      writers?.has(device) === false &&
+      threads.some(({ id, ends }) => ends.includes(device) && readable.kept?.has(id) === true);
+    for (const cut of cuts.sort((a, b) => a.revision - b.revision))
+      if (!isRetired(cut.device)) this.#cut(cut);
     this.#tied = this.#tie(threads);
     for (const device of threads.flatMap(({ ends }) => ends))
       if (!this.#persons.has(device)) {
@@ -115,6 +125,11 @@ export class Persons {
         other !== device && this.#threads.some(({ ends }) => ends.includes(device) && ends.includes(other)),
     );
   }
+  /** Of all persons, cut or not. */
+  get threadIds(): readonly string[] {
+    return this.#threads.map(({ id }) => id);
+  }
+
   isSame(a: DeviceId, b: DeviceId): boolean {
     return this.of(a).includes(b);
   }
@@ -194,9 +209,12 @@ function readSigned(value: Uint8Array, readable: Readable): SignedStatement | un
   if (!decoded.ok) return undefined;
   const { statement, signatures } = decoded.value;
   const message = messageOf(crypto, spaceId, statement);
+  const isKept = readable.kept?.has(statementIdOf(message)) === true;
   const counting = signatures.filter(
     ({ deviceKey }) =>
-      writers?.has(toHex(deviceKey)) !== false || deviceIdOf(crypto, deviceKey) === codeIn(statement),
+      isKept ||
+      writers?.has(toHex(deviceKey)) !== false ||
+      deviceIdOf(crypto, deviceKey) === codeIn(statement),
   );
   const signers = signersOf(crypto, message, counting, holds);
   return { id: statementIdOf(message), statement, signers };

@@ -54,7 +54,7 @@ export class VirtualHost {
     if (this.intercept !== undefined) return this.intercept(request, address, serve);
     const answer = decodeAnswer(encodeAnswer(await serve()));
     return answer.ok
-      ? { ...answer.value, fileBytesMax: this.fileBytesMax }
+      ? { ...answer.value, fileBytesMax: this.fileBytesMax, keptDays: this.limits.mailboxDays }
       : { type: 'refused', reason: 'malformed' };
   }
 

@@ -100,7 +100,7 @@ export class Member extends VirtualDevice {
   async answerPairing(): Promise<void> {
     const { gate, group } = this.runtime.replica;
     for (;;) {
-      await this.persons.look(group?.view().founderKey, gate?.access.writers);
+      await this.persons.look(group?.view().founderKey, gate?.access.writers, this.runtime.locks.keptPersons);
       if (this.persons.asker === undefined) return;
       await this.persons.answer(true);
     }

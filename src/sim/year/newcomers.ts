@@ -1,6 +1,7 @@
 /** The two ways in which a person's new device gets a space: by pairing, and by a recovery code. */
 import type { RecoveryCode } from '../../space/recovery/code.ts';
 import { addDevice, joinPerson } from '../../space/recovery/pairing.ts';
+import { type Pointer, latestFirst } from '../../space/recovery/pointer.ts';
 import { claimSpace, findSpaces, rendezvousOf } from '../../space/recovery/recover.ts';
 import { Member } from './member.ts';
 import type { VirtualWorld } from './world.ts';
@@ -27,7 +28,7 @@ export async function pairedDevice(
   const offered = {
     spaceIds: [runtime.spaceId],
     open: () => Promise.resolve(runtime),
-    settings: {},
+    settings: () => ({}),
     onSecret: (made: string) => (secret = made),
   };
   const [
@@ -51,11 +52,12 @@ export async function linkBy(
   any: Member,
   ms = 0,
 ): Promise<string | undefined> {
-  const [links, done] = [[] as string[], new AbortController()];
-  await findSpaces(await rendezvousOf(any.runtime), code, ({ link }) => links.push(link), done.signal);
+  const pointers: Pointer[] = [];
+  const done = new AbortController();
+  await findSpaces(await rendezvousOf(any.runtime), code, found => pointers.push(...found), done.signal);
   await world.sleep(ms);
   done.abort();
-  return links.at(-1);
+  return pointers.sort(latestFirst)[0]?.link;
 }
 
 /** False unless the code is accepted within `ms`. */

@@ -37,7 +37,7 @@ export class Rights {
     const code = this.#codes.get(member) ?? (await this.printCode(member));
     await member.mailbox.sync();
     await member.mailbox.sync();
-    if (member.runtime.locks.loaded?.codes.reachOf(code.key) !== 'server' || !member.promises.canClose)
+    if (member.runtime.locks.loaded?.places.reachOf(code.key) !== 'server' || !member.promises.canClose)
       return undefined;
     const wasAdmin = await isAdmin(member);
     await member.crash();

@@ -119,11 +119,18 @@ export class Admins {
   #chains(): Chain[] {
     const map = this.catalogue.map(grantsMap);
     return map.keys().flatMap(holder => {
-      const chain = this.#read(holder, map.get(holder));
+      const chain = this.readChain(holder, map.get(holder));
       return chain !== undefined && this.#isAuthorized(chain) ? chain : [];
     });
   }
-  #read(signer: string, value: Value | undefined): Chain | undefined {
+  /** As the catalogue has them. Empty if there are none. */
+  grantsOf(holder: PublicKey): string {
+    const value = this.catalogue.map(grantsMap).get(holder);
+    return typeof value === 'string' ? value : '';
+  }
+
+  /** Checks the signatures, and not whether the first issuer is an admin. */
+  readChain(signer: string, value: Value | undefined): Chain | undefined {
     if (typeof value !== 'string' || !/^[0-9a-f]{64}$/.test(signer)) return undefined;
     if (!this.#verified.has(signer + value)) {
       const read = decode(bytesIn(value), reader => ({

@@ -6,7 +6,7 @@ import { nobleCrypto } from '../../sync/crypto.ts';
 import { adminsIn } from '../../sync/locks/access.ts';
 import { bytesIn } from '../../sync/locks/keyring.ts';
 import { isKeyOf } from '../../sync/locks/lock-keys.ts';
-import type { LockRecord } from '../../sync/locks/records.ts';
+import type { Evidence } from '../../sync/locks/records.ts';
 import type { AccessContext } from './admins.ts';
 import type { LockInForce } from './locks.ts';
 import { recentRooms } from './old-rooms.ts';
@@ -16,7 +16,7 @@ export function earlierKeysOf(
   context: AccessContext,
   keyring: Keyring,
   lock: LockInForce | undefined,
-  evidence: readonly LockRecord[],
+  evidence: readonly Evidence[],
 ): EarlierKey[] {
   const [{ driver, platform }, line] = [context, context.line()];
   const mayHaveRivals = line.some(one => adminsIn(one).length > 1);
@@ -31,7 +31,9 @@ export function earlierKeysOf(
     const room = rooms.get(hex);
     // The later locks come first, in case not all fit.
     const next = line.findIndex(one => room && isKeyOf(nobleCrypto, one, bytesIn(room.secret))) + 1;
-    const records = [...line.slice(next), ...line.slice(0, next), ...evidence].map(({ batch }) => batch);
+    const records = [...line.slice(next), ...line.slice(0, next), ...evidence].map(
+      ({ batch }) => batch.bytes,
+    );
     return {
       storageKey,
       records,

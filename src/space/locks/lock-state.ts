@@ -1,10 +1,10 @@
 /** What screens and programs are told of a space's locks, from the gate and the locks that were heard. */
 import { fromHex } from '../../base/bytes.ts';
-import { deviceIdOf, type DeviceId } from '../../base/ids.ts';
+import { deviceIdOf, type DeviceId, isId } from '../../base/ids.ts';
 import type { Gate } from '../../replica/locks/gate.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { isListed } from '../../sync/locks/access.ts';
+import { isListed, rootOf } from '../../sync/locks/access.ts';
 import type { Lock, PublicKey } from '../../sync/locks/records.ts';
 import {
   isFounders,
@@ -12,9 +12,13 @@ import {
   type LeftBehind,
   type LockTransition,
   type Succession,
+  firstOf,
 } from '../../sync/locks/succession.ts';
+import { kindIn } from './device-kind.ts';
 import { founderBySecret } from './founder.ts';
 import type { EditingLink, LockInForce, LockState, Offer, LockSigner } from './locks.ts';
+import type { Statements } from './statements.ts';
+import type { KnownTerms } from './terms.ts';
 
 export function deviceOf(key: PublicKey): DeviceId {
   return deviceIdOf(nobleCrypto, fromHex(key));
@@ -28,7 +32,8 @@ export function lockStateOf(
     isMoving,
     hasEditLink,
     leftBehind,
-  }: Pick<LockState, 'isMoving' | 'hasEditLink'> & { leftBehind: LeftBehind | undefined },
+    offer,
+  }: Pick<LockState, 'isMoving' | 'hasEditLink' | 'offer'> & { leftBehind: LeftBehind | undefined },
 ): LockState {
   const { gate } = replica;
   const founder = founderOf(replica, holder, next);
@@ -49,7 +54,7 @@ export function lockStateOf(
     },
     removed: replica.removedDevices,
     hasEditLink,
-    offer: next.offer && offerOf(next.offer),
+    offer,
     isInvited: holder.keyring.invited !== undefined && next.offer?.key === undefined,
     isMoving,
   };
@@ -107,8 +112,28 @@ function linksOf({ access: { links, entries } }: Gate): EditingLink[] {
     .sort((one, other) => one.wallMs - other.wallMs);
 }
 
-function offerOf({ locks }: LockTransition): Offer | undefined {
-  const [lock] = locks;
-  const devices = lock?.devices.filter(({ deviceKey }) => locks.every(one => isListed(one, deviceKey))) ?? [];
-  return lock && { ...signedOf(lock), devices: devices.map(({ deviceKey }) => deviceOf(deviceKey)) };
+export function offerOf(
+  { line, locks }: LockTransition,
+  holder: Holder,
+  known: KnownTerms,
+  statements: Statements,
+): Offer {
+  const lock = firstOf(locks);
+  const devices = lock.devices
+    .filter(({ deviceKey }) => locks.every(one => isListed(one, deviceKey)))
+    .map(({ deviceKey }) => deviceOf(deviceKey));
+  const terms = known.of(firstOf(line));
+  const lost = ((terms?.lost.filter(isId) ?? []) as DeviceId[])
+    .filter(deviceId => !devices.includes(deviceId))
+    .map(deviceId => ({
+      deviceId,
+      kind: kindIn(statements, deviceId),
+      isOwn: terms?.own.includes(deviceId) === true,
+    }));
+  return {
+    ...signedOf(lock),
+    devices,
+    ...(holder.adminRoots?.has(rootOf(firstOf(line))) === true && { isByAdmin: true }),
+    ...(terms && lost.length > 0 && { ...signedOf(firstOf(line)), lost, kind: terms.kind }),
+  };
 }

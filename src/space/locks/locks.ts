@@ -44,6 +44,12 @@ export interface EditingLink {
 export interface Offer extends LockSigner {
   /** The devices on its list. */
   readonly devices: readonly DeviceId[];
+  /** An admin has signed it. Until it is answered, this device sends no changes. */
+  readonly isByAdmin?: boolean;
+  /** What its signer's device is: `phone`, `computer` or `device`. */
+  readonly kind?: string;
+  /** The devices that its signer reports as lost. `isOwn`: it was the signer's person's. */
+  readonly lost?: readonly { readonly deviceId: DeviceId; readonly kind: string; readonly isOwn: boolean }[];
 }
 
 /** An offer that does not list this device. */
@@ -74,6 +80,14 @@ export interface LockState {
   readonly leftOut: LockSigner | undefined;
   readonly leftBehind: LeftBehind | undefined;
   readonly offer: Offer | undefined;
+  /** An offer that was declined here. `canAccept` is false while accepting it would undo a removal. */
+  readonly declined?: Offer & { readonly canAccept: boolean };
+  /** Members ask the admins to remove these devices. */
+  readonly reportedLost?: readonly {
+    readonly deviceId: DeviceId;
+    readonly kind: string;
+    readonly by: DeviceId;
+  }[];
   /** The other devices that once wrote here, and no longer may. */
   readonly removed: readonly DeviceId[];
   /** False if `link('edit')` would have to make a link first. */
@@ -111,6 +125,15 @@ export interface NewLock {
   readonly name: string;
   /** For a first lock that only makes reading links possible: the link so far stays good. */
   readonly keepsLink?: boolean;
+  /** Those that do not stay because they were lost. Members are told so. */
+  readonly lost?: readonly DeviceId[];
+  /**
+   * The fingerprints of recovery codes that stay although none of their devices does, or although a removed device has
+   * ended them. By default, those that an earlier lock has kept.
+   */
+  readonly keepCodes?: readonly string[];
+  /** Empties the earlier mailbox at once, and not when the new one has everything. */
+  readonly withdrawsAtOnce?: boolean;
 }
 
 /** A refusal has signed nothing. `not-kept`: the disk refuses. `too-many`: more devices than a lock can list. */
@@ -150,7 +173,7 @@ export interface Locks {
    * device's old log is deleted. `name`: as in `NewLock`.
    */
   eraseHistory(name: string): Promise<ErasureOutcome>;
-  /** Answers `state.offer`. A declined one is not offered again. */
+  /** Answers `state.offer`. Without one, `true` accepts `state.declined`. */
   answer(goesAlong: boolean): void;
   /** Answers `state.leftBehind`: this device stays apart from them, and confirms bookings again. */
   goOnSeparately(): void;

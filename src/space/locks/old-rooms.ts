@@ -11,7 +11,7 @@ import { nobleCrypto } from '../../sync/crypto.ts';
 import type { LockChain } from '../../sync/locks/access.ts';
 import { bytesIn } from '../../sync/locks/keyring.ts';
 import { decodeNote, encodeNote, Notes, type Note } from '../../sync/locks/notes.ts';
-import type { LockRecord } from '../../sync/locks/records.ts';
+import type { Evidence } from '../../sync/locks/records.ts';
 import type { System } from '../runtime/platform.ts';
 
 /** For this long an old link is told what has happened. */
@@ -32,7 +32,7 @@ export interface OldRoomsContext {
   readonly servers: Servers;
   /** The locks of the founder whom the device follows. */
   readonly line: () => LockChain;
-  readonly acceptances: () => readonly LockRecord[];
+  readonly acceptances: () => readonly Evidence[];
   readonly isHeard: (id: BatchId) => boolean;
   readonly heard: (locks: readonly Uint8Array[]) => void;
   /** In the device's own room. */
@@ -99,6 +99,12 @@ export class OldRooms {
 
   greetInOwnRoom(session: string): void {
     this.#context.send(session, textOf(this.#ownNotes.greeting(session, this.#context.line())));
+  }
+
+  /** Passes on records that this device does not follow. */
+  tellInOwnRoom(session: string, records: readonly Evidence[]): void {
+    for (const note of new Notes().answers(session, { have: [], locks: [] }, [], records))
+      this.#context.send(session, textOf(note));
   }
   /** A note has come in the device's own room. */
   noteCame(from: string, text: string): void {

@@ -29,7 +29,9 @@ export function readmits(
   if (gate === undefined || way.key !== undefined) return false;
   if (rootOf(firstOf(way.line)) === rootIn(bytesIn(keyring.key?.secret ?? ''))) return false;
   const listed = accessOf([], way.locks).writers;
-  if (!gate.access.locks.some(({ signer }) => listed.has(signer))) return false;
+  // A root that leaves out the remover disputes the removal, unless the person has already sided with it (LOCK39).
+  const wasDeclined = keyring.declined.includes(rootOf(firstOf(way.line)));
+  if (!wasDeclined && !gate.access.locks.some(({ signer }) => listed.has(signer))) return false;
   return [...listed].some(key => writers?.has(key) === false && removedDevices.includes(deviceOf(key)));
 }
 

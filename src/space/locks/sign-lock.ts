@@ -1,19 +1,18 @@
 /** Writes a new lock into the log. The device then follows it like any other. */
 import { toHex } from '../../base/bytes.ts';
-import { adminNote } from '../../base/ids.ts';
+import { adminNote, type DeviceId } from '../../base/ids.ts';
 import { lockDevicesMax } from '../../base/limits.ts';
 import { newLock, writersIn } from '../../replica/locks/new-lock.ts';
-import { lockChanceBytes } from '../../sync/locks/lock-keys.ts';
+import { lockChanceBytes, keyHashOf } from '../../sync/locks/lock-keys.ts';
 import type { PublicKey } from '../../sync/locks/records.ts';
 import { readWholeLog } from '../backup/whole-log.ts';
-import type { Codes } from '../recovery/codes.ts';
 import { until } from '../until.ts';
-import type { Admins } from './admins.ts';
 import { writeCuts, writeLineage } from './lock-context.ts';
 import { deviceOf } from './lock-state.ts';
 import type { LockRefusal, LockState, NewLock } from './locks.ts';
 import { tellOlderTabs } from './older-tabs.ts';
 import { keysOf, type SpaceCredentials } from './opening.ts';
+import { type AccessParts, termsFor } from './removal.ts';
 
 /** What a lock takes over from a rival root. */
 export interface Merged {
@@ -30,9 +29,11 @@ interface Request extends NewLock {
 }
 
 export async function signLock(
-  { admins, codes, state }: { readonly admins: Admins; readonly codes: Codes; readonly state: LockState },
-  { stay, leave, name, keepsLink = false, held, hasMoved, merged, erases }: Request,
+  locks: AccessParts & { readonly state: LockState; isListedLater(deviceId: DeviceId): boolean },
+  request: Request,
 ): Promise<LockRefusal | undefined> {
+  const { admins, codes, state, statements } = locks;
+  const { stay, leave, name, keepsLink = false, held, hasMoved, merged, erases } = request;
   const { ciphers, driver, platform, spaceId } = admins.context;
   const [{ replica }, signer] = [driver, toHex(platform.device.deviceKey)];
   const isRefused = (): boolean => replica.status().keeping.type === 'not-kept';
@@ -50,6 +51,11 @@ export async function signLock(
   if (listWriters().length >= lockDevicesMax) return 'too-many';
   if (erases || (admins.isOwn && !state.isFounder)) await tellOlderTabs(platform, driver, spaceId, adminNote);
   else if (replica.gate === undefined) await tellOlderTabs(platform, driver, spaceId);
+  const chance = platform.randomBytes(lockChanceBytes);
+  const terms = termsFor(locks, request);
+  const signedTerms =
+    terms &&
+    (await statements.sign({ type: 'terms', lock: toHex(keyHashOf(ciphers.crypto, chance)), ...terms }));
   // Memory may have dropped the log during that wait.
   if (replica.past() === 'reading' && !(await readLog())) return 'not-kept';
   if (hasMoved()) return 'moving';
@@ -59,13 +65,14 @@ export async function signLock(
   const gone = writersIn(replica)
     .map(({ deviceKey }) => deviceOf(deviceKey))
     .filter(id => id !== replica.deviceId && !stay.includes(id));
-  if (leave && gone.some(id => !leave.includes(id))) return 'new-device';
+  if (leave && gone.some(id => !leave.includes(id) && locks.isListedLater(id))) return 'new-device';
 
   const staying = new Set([signer, ...writers.map(({ deviceKey }) => deviceKey)]);
   for (const { key } of codes.all().filter(({ device }) => staying.has(device))) staying.add(key.signingKey);
   const grants =
     merged === undefined && admins.ever.every(key => staying.has(key)) ? admins.all.get(signer) : undefined;
   const line = admins.context.line();
+  if (signedTerms !== undefined) statements.add(signedTerms);
   writeCuts(driver, spaceId, gone);
   if (grants === undefined) writeLineage(driver, spaceId, line);
   const wish = {
@@ -79,7 +86,7 @@ export async function signLock(
     storageKeys: [...(merged?.storageKeys ?? []), ...(replica.gate?.olderKeys() ?? []), keysOf(held).storage],
     keptSecret: keepsLink && replica.gate === undefined ? held.secret : undefined,
   };
-  driver.record(newLock(ciphers, wish, platform.randomBytes(lockChanceBytes)));
+  driver.record(newLock(ciphers, wish, chance));
   // It cannot be refused any more. If the disk refuses it, the status says so and it is tried again.
   await until(driver, () => hasMoved() || isRefused());
   return undefined;

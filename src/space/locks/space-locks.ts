@@ -10,7 +10,7 @@ import type { EarlierKey } from '../../mailbox/handover.ts';
 import { readWholeLog } from '../backup/whole-log.ts';
 import type { ReplicaDriver, Shown } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { accessOf, idsOf, rootOf } from '../../sync/locks/access.ts';
+import { accessOf, idsOf, rootOf, type Root, lineOf } from '../../sync/locks/access.ts';
 import { HeardRecords, newsOf } from '../../sync/locks/heard.ts';
 import {
   bytesIn,
@@ -24,7 +24,14 @@ import {
   withRecords,
 } from '../../sync/locks/keyring.ts';
 import { linkKeyOf } from '../../sync/locks/lock-keys.ts';
-import { encodeRecord, lockKeyBytes, type LockRecord, type Receipt } from '../../sync/locks/records.ts';
+import {
+  encodeRecord,
+  lockKeyBytes,
+  type LockRecord,
+  type Receipt,
+  type Evidence,
+  type Lock,
+} from '../../sync/locks/records.ts';
 import {
   acceptancesOf,
   firstOf,
@@ -35,11 +42,15 @@ import {
   type LeftBehind,
   type Succession,
   type LockTransition,
+  declinedOf,
+  ownLineOf,
 } from '../../sync/locks/succession.ts';
+import { Places } from '../recovery/places.ts';
 import type { Platform } from '../runtime/platform.ts';
 import { until } from '../until.ts';
+import { rootsByAdmins } from './admin-offers.ts';
 import { candidatesIn } from './candidates.ts';
-import { deviceOf, lockStateOf } from './lock-state.ts';
+import { deviceOf, lockStateOf, offerOf } from './lock-state.ts';
 import type { Candidate, Locks, LockState, NewLock } from './locks.ts';
 import { OldRooms, type EnterOldRoom } from './old-rooms.ts';
 import { ciphers, type SpaceCredentials } from './opening.ts';
@@ -47,9 +58,12 @@ import { lineageIn } from './lock-context.ts';
 import { Admins } from './admins.ts';
 import { Codes } from '../recovery/codes.ts';
 import { earlierKeysOf } from './earlier-keys.ts';
+import { reportsIn } from './removal.ts';
 import { mergedWith, predatesErasure, readmits, successionWithoutRivals } from './rivals.ts';
 import { signLock, type Merged } from './sign-lock.ts';
 import type { DeviceId } from '../../base/ids.ts';
+import { Statements } from './statements.ts';
+import { KnownTerms } from './terms.ts';
 
 export interface LocksHost {
   readonly driver: ReplicaDriver;
@@ -70,6 +84,9 @@ const retryMs = 2000;
 export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   readonly admins: Admins;
   readonly codes: Codes;
+  readonly places: Places;
+  readonly statements: Statements;
+  readonly terms: KnownTerms;
   readonly #host: LocksHost;
   readonly ciphers: typeof ciphers;
   readonly #rooms: OldRooms;
@@ -79,6 +96,9 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   #keyring: Keyring;
   #next: Succession = { line: [] };
   #leftBehind: LeftBehind | undefined;
+  #adminRoots: ReadonlySet<Root> = new Set();
+  /** The offer that could still be accepted (LOCK39). */
+  #declined: LockTransition | undefined;
   #acceptances: readonly Receipt[] = [];
   #state: LockState | undefined;
   /** What `#state` was derived from. A new device shows as a new log. */
@@ -115,7 +135,10 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
       line: () => this.#next.line,
     };
     this.admins = new Admins(context);
+    this.statements = new Statements(this.admins);
+    this.terms = new KnownTerms(context, this.statements);
     this.codes = new Codes(context, this);
+    this.places = new Places(context, this.codes);
     this.resume(held);
   }
 
@@ -127,6 +150,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     for (const record of recordsIn(nobleCrypto, held.spaceId, this.#keyring))
       if (record.type === 'lock') this.#heard.add(record);
     for (const record of newsIn(nobleCrypto, held.spaceId, this.#keyring)) this.#heard.add(record);
+    this.terms.hear(this.#keyring.news?.map(bytesIn) ?? [], this.#heard.locks);
     this.#accessChanged();
   }
 
@@ -144,15 +168,28 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
       this.#isMoving,
       this.#hasWrittenLink,
       this.admins.all,
+      this.statements.count,
     ];
     if (this.#state !== undefined && inputs.every((input, at) => input === this.#inputs[at]))
       return this.#state;
     this.#inputs = inputs;
-    const own = { isMoving: this.#isMoving, hasEditLink: this.#hasEditLink(), leftBehind: this.#leftBehind };
+    const describe = (way: LockTransition) => offerOf(way, this.#holder, this.terms, this.statements);
+    const offer = this.#next.offer && describe(this.#next.offer);
+    const own = {
+      isMoving: this.#isMoving,
+      hasEditLink: this.#hasEditLink(),
+      leftBehind: this.#leftBehind,
+      offer,
+    };
+    const reportedLost = reportsIn(this);
     const admins = [...this.admins.all.keys()].filter(key => !this.codes.isCode(key)).map(deviceOf);
     const state = {
       ...lockStateOf(replica, this.#holder, this.#next, own),
       ...(admins.length > 1 && { admins }),
+      ...(this.#declined && {
+        declined: { ...describe(this.#declined), canAccept: this.#canAccept(this.#declined) },
+      }),
+      ...(reportedLost.length > 0 && { reportedLost }),
     };
     if (this.#state === undefined || JSON.stringify(state) !== JSON.stringify(this.#state))
       this.#state = state;
@@ -205,7 +242,15 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     const { driver } = this.#host;
     // Another admin's lock may replace the replica meanwhile.
     await readWholeLog(driver, { past: () => driver.replica.past() });
-    return candidatesIn(driver.replica, this.#held.spaceId, this.state.links);
+    // A copy that goes on without the latest lock must not bring back those whom that lock has removed.
+    return candidatesIn(driver.replica, this.#held.spaceId, this.state.links).filter(({ deviceId }) =>
+      this.isListedLater(deviceId),
+    );
+  }
+
+  /** False if the lock that leaves this device out leaves that one out too. */
+  isListedLater(deviceId: DeviceId): boolean {
+    return this.#next.leftOut?.devices.some(({ deviceKey }) => deviceOf(deviceKey) === deviceId) !== false;
   }
 
   async lock(wanted: NewLock, merged?: Merged, erases = false): ReturnType<Locks['lock']> {
@@ -229,11 +274,16 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   }
 
   answer(goesAlong: boolean): void {
-    const { offer } = this.#next;
-    if (offer === undefined) return;
+    const offer = this.#next.offer ?? (goesAlong ? this.#declined : undefined);
+    if (offer === undefined || (offer === this.#declined && !this.#canAccept(offer))) return;
     if (goesAlong) void this.#follow(offer);
     else this.#change(keyring => withDeclined(keyring, rootOf(firstOf(offer.line))));
     this.#decide();
+  }
+
+  /** Only an admin can merge a root that lists a removed device (LOCK27). */
+  #canAccept(way: LockTransition): boolean {
+    return this.admins.isOwn || !readmits(this.#host.driver.replica, this.#holder, way);
   }
 
   goOnSeparately(): void {
@@ -249,7 +299,8 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   hear(locks: readonly Uint8Array[]): void {
     const isKnown = (signer: string): boolean =>
       this.#host.driver.replica.status().devices.some(({ deviceId }) => deviceId === deviceOf(signer));
-    if (this.#heard.hear(locks, isKnown)) this.#decide();
+    const isNews = this.#heard.hear(locks, isKnown);
+    if (this.terms.hear(locks, this.#heard.locks) || isNews) this.#decide();
   }
   /** Takes the effects that concern locks, and passes over the others. */
   onEffect(effect: Shown): void {
@@ -294,31 +345,52 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     const known = new Set(records);
     this.hear([...stored.records, ...(stored.news ?? [])].filter(text => !known.has(text)).map(bytesIn));
   }
-  /** False once any tab of the device has a lock that replaces this key, or that leaves the device out. */
+  /** False once any tab of the device has a lock that replaces this key, or that leaves the device out, and while it is paused. */
   async isKeyCurrent(): Promise<boolean> {
     await this.reread();
-    return !this.#isMoving && this.#next.leftOut === undefined;
+    return !this.#isMoving && this.#next.leftOut === undefined && !this.isPaused;
   }
   /** Its founder's lock leaves this device out. */
   get isShutOut(): boolean {
     return this.#next.leftOut !== undefined;
   }
+  /** An admin's offer is open (LOCK37). */
+  get isPaused(): boolean {
+    return this.#next.isPaused === true;
+  }
+
   tick(): void {
-    this.#unlinkIfShutOut();
+    this.#unlinkIfCutOff();
+    this.places.tick();
     this.codes.tick();
     // A link that was given out before the move has no record that counts.
     if (this.#keyring.generation && this.#keyring.ownSeed && !this.state.hasEditLink && !this.#isMoving)
       this.link('edit');
   }
-  /** A removed device ends its links, and passes the lock on to everybody in the room. */
-  #unlinkIfShutOut(): void {
-    if (!this.isShutOut) return;
+  /** A removed or paused device ends its links, and passes the lock on to everybody in the room. */
+  #unlinkIfCutOff(): void {
+    if (!this.isShutOut && !this.isPaused) return;
     const { platform, driver } = this.#host;
     const { mesh } = platform.network;
-    for (const session of mesh.present) if (!this.#greeted.has(session)) this.#rooms.greetInOwnRoom(session);
+    for (const session of mesh.present) {
+      if (this.#greeted.has(session)) continue;
+      if (this.isPaused) this.#rooms.tellInOwnRoom(session, this.#withTerms(this.#offered));
+      else this.#rooms.greetInOwnRoom(session);
+    }
     this.#greeted = new Set(mesh.present);
     for (const { linkId } of [...driver.replica.links]) mesh.drop(linkId, 'removed');
   }
+  #pauseChanged(): void {
+    const { platform, driver } = this.#host;
+    this.#greeted.clear();
+    if (!this.#isOpen() || this.#isMoving) return;
+    this.#unlinkIfCutOff();
+    if (this.isPaused || !driver.replica.isOnline) return;
+    // Peers that were refused dial less and less often. They dial at once for somebody who enters the room.
+    platform.network.mesh.setOnline(false);
+    platform.network.mesh.setOnline(true);
+  }
+
   earlierKeys(): EarlierKey[] {
     return earlierKeysOf(this.admins.context, this.#keyring, this.state.lock, this.#evidence);
   }
@@ -330,7 +402,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   }
   close(): void {
     this.#isClosed = true;
-    this.codes.close();
+    this.places.close();
     this.#rooms.close();
   }
 
@@ -349,11 +421,24 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
       firstSecret: this.#held.secret,
       keyring: this.#keyring,
       writers: access?.writers,
+      adminRoots: this.#adminRoots,
     };
   }
   /** What a device under another root needs, to judge our locks. */
-  get #evidence(): LockRecord[] {
-    return [...this.#acceptances, ...lineageIn(this.#host.driver.replica, this.#held.spaceId)];
+  get #evidence(): Evidence[] {
+    const lineage = lineageIn(this.#host.driver.replica, this.#held.spaceId);
+    return [...this.terms.evidenceFor(this.#next.line), ...this.#acceptances, ...this.#withTerms(lineage)];
+  }
+
+  #withTerms(records: readonly LockRecord[]): Evidence[] {
+    return [...records, ...this.terms.evidenceFor(records)];
+  }
+
+  /** An admin's open or declined offer, with the locks that show that its signer is an admin. */
+  get #offered(): Lock[] {
+    if (!this.isPaused && this.#declined === undefined) return [];
+    const others = [...this.#adminRoots].flatMap(root => lineOf(this.#heard.locks, root));
+    return [...new Set([...this.#next.line, ...others, ...(this.#declined?.line ?? [])])];
   }
   #isOpen(): boolean {
     return !this.#isClosed && !this.#host.driver.isClosed;
@@ -364,19 +449,30 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     const { driver, trustsLinks } = this.#host;
     this.#keepRecords();
     const { locks, receipts } = this.#heard;
+    const wasPaused = this.isPaused;
+    this.#adminRoots = rootsByAdmins(
+      this.admins,
+      this.terms,
+      locks,
+      ownLineOf(this.#holder, locks),
+      this.#keyring.under ?? [],
+    );
+    this.#declined = declinedOf(this.#holder, locks);
     const next = (this.#next = this.admins.isOwn
       ? successionOf(this.#holder, locks)
       : successionWithoutRivals(driver.replica, this.#holder, locks));
     const leftBehind = (this.#leftBehind = leftBehindOf(this.#holder, locks, receipts));
-    const news = newsOf(next, leftBehind);
-    this.#heard.trim([...next.line, ...news]);
+    const needed = [...new Set([...newsOf(next, leftBehind), ...this.#offered])];
+    const news = this.#withTerms(needed);
+    this.#heard.trim([...next.line, ...needed]);
+    if (this.isPaused !== wasPaused) queueMicrotask(() => this.#pauseChanged());
     // Not within the step that brought the news.
     queueMicrotask(() => driver.pauseGroup(this.#leftBehind?.acceptance !== undefined));
     if (next.isInvitationOld === true) this.#change(withoutInvitation);
     const isTrusted =
       next.offer !== undefined &&
       !predatesErasure(driver.replica, next.offer) &&
-      (next.offer.key !== undefined || this.admins.all.has(firstOf(next.offer.line).signer));
+      (next.offer.key !== undefined || this.isPaused);
     const way = next.follow ?? (trustsLinks === true && isTrusted ? next.offer : undefined);
     if (way !== undefined) void this.#follow(way);
     else {

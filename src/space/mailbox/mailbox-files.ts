@@ -27,11 +27,15 @@ import { run, type MailboxAdapter } from './ports.ts';
 export type FilesSource = () => Files | Promise<Files> | undefined;
 type Ports = MailboxPorts & Pick<MailboxAdapter, 'cipher'>;
 
+type ListedFile = FileEntry & { readonly uploads: readonly string[][] };
+
 interface Owner {
   readonly source: FilesSource;
   /** The mailbox is on, under this key, and the device is online. */
   isOn(): boolean;
   changed(): void;
+  /** Of the mailboxes of earlier keys, the latest first. */
+  earlier(): readonly MailboxKeys[];
 }
 
 /** In the list of files, under `file/device`: the ids of the parts, in the order of the pieces. */
@@ -53,8 +57,10 @@ export class MailboxFiles {
   readonly #list: ValuesSession;
   readonly #ends: (() => void)[];
   readonly #retryAtMs = new Map<FileId, number>();
+  /** Those that were listed because this mailbox lacks a file (MAIL22). */
+  #earlier: FileParts[] = [];
   #running: Running | undefined;
-  #files: readonly (FileEntry & { readonly uploads: readonly string[][] })[] | undefined;
+  #files: readonly ListedFile[] | undefined;
   #leftOut: readonly FileLeftOut[] | undefined;
   #activeMs = 0;
   #working: Promise<void> | undefined;
@@ -82,10 +88,26 @@ export class MailboxFiles {
       return this.#partsOf(file) === undefined ? { id, name, reason: this.#reasonFor(file) } : [];
     }));
   }
+  /** This device's parts of the files that this mailbox lacks and could take. An earlier mailbox may have them. */
+  get unmoved(): Set<string> {
+    const map = this.#list.document.map(uploadsMap);
+    const uploads = this.leftOut.map(
+      ({ id, reason }) => reason !== 'too-large' && map.get(`${id}/${this.#runtime.replica.deviceId}`),
+    );
+    return new Set(
+      uploads.flatMap(value => (value instanceof Uint8Array ? (toHex(value).match(/.{32}/g) ?? []) : [])),
+    );
+  }
+
+  /** Whether the mailbox `holds` the entry of our last upload. Without it, nobody finds the new parts. */
+  isPublished(holds: (clock: ReadonlyVectorClock) => boolean): boolean {
+    return this.#published === undefined || holds(this.#published);
+  }
+
   /** No file is being sent, and the mailbox `holds` the entries of those that were. */
   isDelivered(holds: (clock: ReadonlyVectorClock) => boolean): boolean {
     if (this.#owner.isOn() && this.leftOut.some(({ reason }) => reason === 'sending')) return false;
-    return this.#published === undefined || holds(this.#published);
+    return this.isPublished(holds);
   }
 
   /** Call it after each fetch of changes. Resolves once the parts are listed; transfers go on after that. */
@@ -96,11 +118,27 @@ export class MailboxFiles {
     if (typeof fetched === 'string') return fetched;
     if (this.#parts.listed.size !== size) this.#activeMs = this.#nowMs;
     this.#running ??= await this.#start().catch(() => undefined);
+    await this.#listEarlier(isVisit);
     if (this.#isOn) this.#running?.announce();
     this.failure = undefined;
     this.#wake();
     return undefined;
   }
+  async #listEarlier(isVisit: boolean): Promise<void> {
+    let lacking = this.#all.filter(
+      file => file.uploads.length > 0 && !this.#partsOf(file) && this.#reasonFor(file) === 'not-here',
+    );
+    const earlier: FileParts[] = [];
+    for (const keys of lacking.length > 0 ? this.#owner.earlier() : []) {
+      const parts = new FileParts(this.#ports, keys);
+      await run(parts.fetch([], isVisit));
+      earlier.push(parts);
+      lacking = lacking.filter(file => !this.#partsOf(file, parts));
+      if (lacking.length === 0) break;
+    }
+    this.#earlier = earlier;
+  }
+
   async #start(): Promise<Running | undefined> {
     const files = await this.#owner.source();
     const running = await files?.driver.start();
@@ -145,15 +183,18 @@ export class MailboxFiles {
       .sort((a, b) => a.size - b.size));
   }
   /** Undefined unless the host lists all parts of an upload. */
-  #partsOf({
-    size,
-    uploads,
-  }: {
-    readonly size: number;
-    readonly uploads: readonly string[][];
-  }): string[] | undefined {
+  #partsOf(
+    {
+      size,
+      uploads,
+    }: {
+      readonly size: number;
+      readonly uploads: readonly string[][];
+    },
+    from = this.#parts,
+  ): string[] | undefined {
     return uploads.find(
-      ids => ids.length === standardLayout.piecesOf(size) && ids.every(id => this.#parts.listed.has(id)),
+      ids => ids.length === standardLayout.piecesOf(size) && ids.every(id => from.listed.has(id)),
     );
   }
   #reasonFor({ id, size, claims }: FileEntry): FileLeftOut['reason'] {
@@ -182,13 +223,16 @@ export class MailboxFiles {
   async #work(running: Running): Promise<MailboxFailure | undefined> {
     const { node } = running;
     while (this.#isOn) {
+      const sourceOf = (file: ListedFile) =>
+        [this.#parts, ...this.#earlier].find(from => this.#partsOf(file, from));
       const wanted = this.#all.find(
-        file => node.lacksSource(file.id) && this.#isDue(file.id) && this.#partsOf(file),
+        file => node.lacksSource(file.id) && this.#isDue(file.id) && sourceOf(file),
       );
       const unsent = this.#all.filter(file => !this.#partsOf(file) && this.#reasonFor(file) === 'sending');
       const own = node.isElected ? unsent.find(file => this.#isOurTurn(running, file)) : undefined;
       let failure;
-      if (wanted !== undefined) failure = await this.#download(running, wanted, this.#partsOf(wanted) ?? []);
+      if (wanted !== undefined)
+        failure = await this.#download(running, wanted, sourceOf(wanted) ?? this.#parts);
       else if (own !== undefined) failure = await this.#upload(running, own);
       // An interrupted upload keeps its parts, and continues from them.
       else return node.isElected && unsent.length === 0 ? this.#prune() : undefined;
@@ -243,26 +287,22 @@ export class MailboxFiles {
   }
 
   /** Fetches the next few pieces. Storing them checks their hashes. */
-  async #download(
-    { node }: Running,
-    { id, size }: FileEntry,
-    parts: readonly string[],
-  ): Promise<MailboxFailure | undefined> {
+  async #download({ node }: Running, file: ListedFile, from: FileParts): Promise<MailboxFailure | undefined> {
+    const { id, size } = file;
+    const parts = this.#partsOf(file, from) ?? [];
     const { copies } = node;
     if (!copies.records.has(id))
       await new Promise(answer => copies.begin(id, size, { isPinned: false }, answer));
     const missing = [...parts.entries()]
       .filter(([index]) => !hasPiece(copies.records.get(id), index))
       .slice(0, piecesAtOnce);
-    const fetched = await run(this.#parts.fetch(missing.map(([, part]) => part)));
+    const fetched = await run(from.fetch(missing.map(([, part]) => part)));
     if (typeof fetched === 'string') return fetched;
     if (missing.length === 0) this.#retryAtMs.set(id, this.#nowMs + retryMs);
     for (const [index, part] of missing) {
       const sealed = fetched.get(part);
-      if (sealed === undefined) return this.#parts.listed.has(part) ? 'unreachable' : undefined;
-      const piece = await this.#ports
-        .cipher('decrypt', this.#parts.keyOf(id, index), sealed)
-        .catch(() => undefined);
+      if (sealed === undefined) return from.listed.has(part) ? 'unreachable' : undefined;
+      const piece = await this.#ports.cipher('decrypt', from.keyOf(id, index), sealed).catch(() => undefined);
       const outcome =
         piece && (await new Promise<StoreOutcome>(answer => copies.store(id, index, piece, answer)));
       if (outcome === 'done') continue;

@@ -37,6 +37,8 @@ export interface MailboxStatus {
   readonly isLockPending: boolean;
   /** The mailbox of an earlier key holds changes that only their uploaders can withdraw. */
   readonly hasLeftovers: boolean;
+  /** It still holds changes or files of this device, which earlier links open, until the new mailbox has them. */
+  readonly keepsEarlier: boolean;
 }
 
 export interface Mailbox {
@@ -47,4 +49,6 @@ export interface Mailbox {
   setOn(isOn: boolean): void;
   /** Fetches and uploads now. Resolves with the status after that, and never rejects. */
   sync(): Promise<MailboxStatus>;
+  /** Ends `keepsEarlier` without waiting, for a host that has no room for both. Resolves like `sync`. */
+  withdrawEarlier(): Promise<MailboxStatus>;
 }

@@ -1,4 +1,5 @@
 /** What a screen may promise, given the mailbox's status. The `year` scenario tests each against the world. */
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { MailboxStatus } from './mailbox.ts';
 
 export interface Promises {
@@ -15,7 +16,16 @@ export function promisesOf(status: MailboxStatus): Promises {
     status;
   return {
     canClose: isCurrent && failure === undefined && !isIncomplete && status.filesLeftOut.length === 0,
-    isLockHandedOver: !isLockPending && !isLockRefused,
+    isLockHandedOver: !isLockPending && !isLockRefused && !status.keepsEarlier,
     areGuestsKnown: isFetched || !wasEverOn || isOffered === false,
   };
+}
+
+/** This device has signed the lock in force, and those who need it could not get it if the device closed now. */
+export function isLockUnsent({ locks, replica }: SpaceRuntime, status: MailboxStatus | undefined): boolean {
+  const { lock, removed } = locks.state;
+  if (lock?.deviceId !== replica.deviceId || lock.keepsLink) return false;
+  if (status?.wasEverOn === true && status.isOffered !== false) return status.isLockPending;
+  const others = lock.devices.filter(({ deviceId }) => deviceId !== replica.deviceId);
+  return removed.length > 0 && others.length > 0 && !others.some(({ hasLock }) => hasLock);
 }

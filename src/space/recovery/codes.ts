@@ -4,65 +4,121 @@
  * *pointer*: a current editing link, sealed to the code.
  */
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
-import { spaceKeysOf } from '../../base/space-keys.ts';
 import { isWeakKey } from '../../base/weak-keys.ts';
 import type { Value } from '../../crdt/value.ts';
-import { mailboxKeysOf } from '../../mailbox/keys.ts';
-import { partIdOf } from '../../mailbox/messages.ts';
-import { putBytes } from '../../mailbox/parts.ts';
-import type { MailboxPorts } from '../../mailbox/ports.ts';
-import { codeNoncePrefix, messageOf, type Statement } from '../../replica/group/person-records.ts';
-import { idsOf } from '../../sync/locks/access.ts';
+import {
+  codeNoncePrefix,
+  messageOf,
+  type Statement,
+  statementIdOf,
+} from '../../replica/group/person-records.ts';
+import { idsOf, rootOf } from '../../sync/locks/access.ts';
 import type { PublicKey } from '../../sync/locks/records.ts';
-import type { AccessContext, Admins } from '../locks/admins.ts';
+import type { AccessContext } from '../locks/admins.ts';
 import { deviceOf } from '../locks/lock-state.ts';
 import type { Locks } from '../locks/locks.ts';
-import type { EnterOldRoom } from '../locks/old-rooms.ts';
-import { run } from '../mailbox/ports.ts';
-import { isKey, isRecoveryKey, type RecoveryCode, type RecoveryKey } from './code.ts';
-import { writeSamePerson } from './same-person.ts';
-import { sealBox } from './sealed-box.ts';
-import { bytesIn } from '../../sync/locks/keyring.ts';
+import type { AccessParts } from '../locks/removal.ts';
+import { type SignedStatement, parseStatement } from '../locks/statements.ts';
+import { type Anchor, type OwnCode, isChained, readAnchor, signMine } from './anchor.ts';
+import { listingOf } from './boxes.ts';
+import { isKey, isRecoveryKey, type RecoveryCode, type RecoveryKey, codeIdOf, placeOf } from './code.ts';
+import { proofOf, spaceNameOf } from './pointer.ts';
+import { writeSamePerson, fieldsOf } from './same-person.ts';
+import { sealBox, type Sealing } from './sealed-box.ts';
 
 /** In the catalogue: registrations by `code/device`, pointers by code, and the set of ended codes. */
 const [registrationsMap, pointersMap, endedSet] = ['recovery', 'recoveryPointers', 'recoveryEnded'];
 const renewEveryMs = 2000;
-/** Where the server keeps no pointers, one socket visits the codes' rooms in turn. */
-const visitMs = 10_000;
+/** A member leaves a missing pointer to the admins and to the code's own devices for this long. */
+const leftToAdminMs = 8000;
 
 export interface Registration {
   readonly key: RecoveryKey;
   readonly device: PublicKey;
   /** The device's half of a statement that it and the code are one person. */
   readonly signature: Uint8Array;
+  /** Only in version 2: the latest of this device. */
+  readonly anchor?: Anchor;
 }
 
-type Context = AccessContext & { readonly enterOldRoom: EnterOldRoom };
-type Owner = Pick<Locks, 'link' | 'state'> & { readonly admins: Admins };
-
-const fieldsOf = (value: Value | undefined): readonly Value[] =>
-  Array.isArray(value) ? (value as Value[]) : [];
+type Owner = Pick<Locks, 'link' | 'state'> & Omit<AccessParts, 'codes'>;
 
 export class Codes {
-  readonly #context: Context;
+  readonly #context: AccessContext;
   readonly #locks: Owner;
   readonly #device: PublicKey;
   readonly #verified = new Map<string, boolean>();
-  /** The pointers that the server is known to have. */
-  readonly #deposited = new Set<string>();
+  readonly #anchors = new WeakMap<SignedStatement, Anchor | undefined>();
+  /** By code: since when it has had no pointer. */
+  readonly #missingMs = new Map<PublicKey, number>();
   #renewing: Promise<void> | undefined;
   #renewedMs = -Infinity;
-  #visit: { readonly pointer: string; readonly room: ReturnType<EnterOldRoom> } | undefined;
 
-  constructor(context: Context, locks: Owner) {
+  constructor(context: AccessContext, locks: Owner) {
     this.#context = context;
     this.#locks = locks;
     this.#device = toHex(context.platform.device.deviceKey);
   }
 
+  mayWrite(device: PublicKey): boolean {
+    return this.#context.driver.replica.gate?.access.writers.has(device) !== false;
+  }
+
   /** The registrations that count. */
   all(): Registration[] {
-    const { ciphers, driver } = this.#context;
+    return this.registered().filter(({ key }) => !this.isEnded(key));
+  }
+
+  /** The same, with those of ended codes. */
+  registered(): Registration[] {
+    const anchored = this.#anchored();
+    // Codes of version 2 are in the map only for released versions. Any writer can write there.
+    const mapped = this.#mapped().filter(
+      ({ key }) => !anchored.some(one => one.key.signingKey === key.signingKey),
+    );
+    return [...anchored, ...mapped].filter(({ key, device }) => this.mayWrite(device) || this.#isKept(key));
+  }
+
+  #isKept(key: RecoveryKey): boolean {
+    const { inForce } = this.#locks.terms;
+    return inForce.length > 0 && inForce.every(terms => terms?.codes.includes(codeIdOf(key)) === true);
+  }
+
+  /** One for each code and device. Writers come first, and among them the anchors of the present root. */
+  #anchored(): Registration[] {
+    const anchors = this.#locks.statements.find({ type: 'anchor' }).flatMap(statement => {
+      if (!this.#anchors.has(statement))
+        this.#anchors.set(statement, readAnchor(this.#context.ciphers, statement));
+      return this.#anchors.get(statement) ?? [];
+    });
+    const rankOf = (anchor: Anchor): number =>
+      2 * Number(this.mayWrite(anchor.device)) + Number(this.#isCurrent(anchor));
+    const best = new Map<string, Registration>();
+    for (const anchor of anchors.sort((a, b) => rankOf(b) - rankOf(a) || b.depth - a.depth)) {
+      const { key, device, signature } = anchor;
+      if (!best.has(key.signingKey + device))
+        best.set(key.signingKey + device, { key, device, signature, anchor });
+    }
+    return [...best.values()];
+  }
+
+  /** What this device would sign in an anchor. */
+  get #standing(): Pick<Anchor, 'root' | 'founder' | 'depth'> {
+    const first = this.#context.driver.replica.gate && this.#context.line()[0];
+    return {
+      root: first ? rootOf(first) : '',
+      founder: this.#locks.state.founder ?? '',
+      depth: first?.older.length ?? 0,
+    };
+  }
+
+  #isCurrent(anchor: Anchor): boolean {
+    const { root, founder } = this.#standing;
+    return anchor.root === root && anchor.founder === founder;
+  }
+
+  #mapped(): Registration[] {
+    const { ciphers } = this.#context;
     const map = this.#locks.admins.catalogue.map(registrationsMap);
     return map.keys().flatMap(name => {
       const [[signingKey, device], [sealingKey, place, signature]] = [
@@ -70,10 +126,9 @@ export class Codes {
         fieldsOf(map.get(name)),
       ];
       const key = { signingKey, sealingKey, place };
-      if (!isKey(device) || driver.replica.gate?.access.writers.has(device) === false) return [];
       if (
+        !isKey(device) ||
         !isRecoveryKey(key) ||
-        this.isEnded(key) ||
         !(signature instanceof Uint8Array) ||
         signature.length !== 64
       )
@@ -90,52 +145,112 @@ export class Codes {
   isCode(key: PublicKey): boolean {
     return this.#locks.admins.catalogue.map(pointersMap).has(key);
   }
-  isEnded({ signingKey }: RecoveryKey): boolean {
-    return this.#locks.admins.catalogue.root.gSet(endedSet).has(signingKey);
+  /** The devices that have signed its end. */
+  endersOf(key: RecoveryKey): PublicKey[] {
+    return this.#locks.statements
+      .find({ type: 'ended', code: key.signingKey })
+      .flatMap(({ text, signer, body }) => {
+        if (!this.#isAnchored(key)) return signer;
+        const holds = this.#verified.get(text) ?? isChained(this.#context.ciphers, key, body.chain, signer);
+        this.#verified.set(text, holds);
+        return holds ? signer : [];
+      });
   }
+
+  #isAnchored({ signingKey }: RecoveryKey): boolean {
+    return this.#anchored().some(({ key }) => key.signingKey === signingKey);
+  }
+
+  isEnded(key: RecoveryKey): boolean {
+    const enders = this.endersOf(key);
+    if (enders.length > 0) return enders.some(one => this.mayWrite(one)) || !this.#isKept(key);
+    return this.#locks.admins.catalogue.root.gSet(endedSet).has(key.signingKey) && !this.#isAnchored(key);
+  }
+
   /** In base64url. Undefined unless it is for the locks in force. */
-  pointerOf({ signingKey }: RecoveryKey): string | undefined {
-    const [under, box] = fieldsOf(this.#locks.admins.catalogue.map(pointersMap).get(signingKey));
+  pointerOf(key: RecoveryKey): string | undefined {
+    const [under, box, anchored] = this.#entryOf(key);
+    // Version 1.0 writes pointers of version 1 for every code.
+    if (anchored === undefined && this.#isAnchored(key)) return undefined;
     return under === this.#under && typeof box === 'string' ? box : undefined;
   }
-  /** Where the code finds the way to this space now. */
-  reachOf(key: RecoveryKey): 'server' | 'members' | 'nowhere' {
-    const pointer = this.#isActive && !this.isEnded(key) ? this.pointerOf(key) : undefined;
-    return pointer === undefined ? 'nowhere' : this.#deposited.has(pointer) ? 'server' : 'members';
+
+  #entryOf({ signingKey }: RecoveryKey): readonly Value[] {
+    return fieldsOf(this.#locks.admins.catalogue.map(pointersMap).get(signingKey));
   }
-  /** The pointers of the codes that count. */
-  pointers(): Map<string, RecoveryKey> {
+
+  /** The pointers of the codes that count, each with its code's first registration. */
+  pointers(): Map<string, Registration> {
     return new Map(
-      this.all().flatMap(({ key }) => {
-        const pointer = this.pointerOf(key);
-        return pointer === undefined ? [] : [[pointer, key] as const];
-      }),
+      this.all()
+        .toReversed()
+        .flatMap(registration => {
+          const pointer = this.pointerOf(registration.key);
+          return pointer === undefined ? [] : [[pointer, registration] as const];
+        }),
     );
   }
 
-  /** Makes `key` this person's code, and ends those that it replaces. May be repeated. */
-  async register(key: RecoveryKey, replaced: readonly RecoveryKey[] = []): Promise<void> {
-    const [{ driver, platform }, { catalogueId }] = [this.#context, this.#locks.admins];
+  /** Makes `code` this person's, and ends those that it replaces. May be repeated. */
+  async register(code: OwnCode | undefined, replaced: readonly OwnCode[] = []): Promise<void> {
+    const { driver } = this.#context;
+    const { admins, statements } = this.#locks;
+    if (driver.replica.isReader) return;
+    for (const old of replaced.filter(one => !this.isEnded(one))) {
+      statements.add(await statements.sign({ type: 'ended', code: old.signingKey, chain: old.chain }));
+      if (!driver.isClosed)
+        driver.transact(admins.catalogueId, ({ root }) => root.gSet(endedSet).add(old.signingKey));
+    }
+    if (code !== undefined && !this.isEnded(code)) await this.#register(code);
+    await this.renew();
+  }
+
+  async #register(code: OwnCode): Promise<void> {
+    const { driver, platform, spaceId } = this.#context;
+    const { admins, statements } = this.#locks;
+    const { signingKey, sealingKey, chain } = code;
+    const key = { signingKey, sealingKey, place: chain ? placeOf(code, spaceId) : code.place };
     const signature = await platform.device.sign(this.#statementOf(key, this.#device).message);
-    if (driver.isClosed) return;
-    const isNew =
-      !this.isEnded(key) &&
-      !this.#locks.admins.catalogue.map(registrationsMap).has(`${key.signingKey}/${this.#device}`);
-    driver.transact(catalogueId, ({ root }) => {
-      for (const old of replaced) if (!this.isEnded(old)) root.gSet(endedSet).add(old.signingKey);
-      if (isNew)
-        root
-          .map(registrationsMap)
-          .set(`${key.signingKey}/${this.#device}`, [key.sealingKey, key.place, signature]);
-    });
-    await this.#renewing;
-    await this.#renew();
+    const others = this.#anchored().filter(one => one.key.signingKey === signingKey);
+    if (chain && !others.some(({ device }) => device === this.#device)) {
+      const listing = others[0]?.anchor?.listing ?? (await listingOf(await this.#tools(), code, spaceId));
+      const same = toBase64Url(signature);
+      statements.add(
+        await statements.sign({
+          type: 'anchor',
+          key,
+          chain,
+          same,
+          room: placeOf(code, 'room'),
+          listing,
+          ...this.#standing,
+        }),
+      );
+    }
+    const name = `${signingKey}/${this.#device}`;
+    if (!driver.isClosed && !admins.catalogue.map(registrationsMap).has(name))
+      driver.transact(admins.catalogueId, ({ root }) =>
+        root.map(registrationsMap).set(name, [sealingKey, key.place, signature]),
+      );
+  }
+
+  async #tools(): Promise<Sealing> {
+    const { ciphers, platform, spaceId } = this.#context;
+    return { ...ciphers, ...platform, ...(await platform.load.mailbox(spaceId)) };
+  }
+
+  /** Of the statement that its device and its code are one person. */
+  tieIdOf({ key, device }: Registration): string {
+    return statementIdOf(this.#statementOf(key, device).message);
   }
 
   /** On a recovered device: becomes the code's person, and takes its admin rights. */
   async claim(code: RecoveryCode): Promise<void> {
     const { admins } = this.#locks;
-    await this.register(code.key);
+    await this.register({
+      ...code.key,
+      ...(code.version === 2 && { chain: [await signMine(code, code.key, this.#device)] }),
+    });
     for (const { key, device, signature } of this.all()) {
       if (key.signingKey !== code.key.signingKey) continue;
       const { statement, message } = this.#statementOf(key, device);
@@ -148,76 +263,31 @@ export class Codes {
     await admins.grant(this.#device, code);
   }
 
-  /** Puts the pointers at their places. Unless `checksAll`, those that were there before are assumed to be. */
-  async deposit(ports: MailboxPorts, checksAll: boolean): Promise<void> {
-    await this.#renew();
-    for (const [pointer, { place }] of this.#isActive ? this.pointers() : []) {
-      if (this.#deposited.has(pointer) && !checksAll) continue;
-      const keys = mailboxKeysOf(ports.crypto, fromHex(place));
-      const reply = await ports.request({
-        type: 'fetch',
-        token: keys.token,
-        isVisit: true,
-        wantsBytes: false,
-        known: [],
-      });
-      if (reply.type !== 'parts') return;
-      if (!reply.parts.some(({ id, owner }) => id === partIdOf(ports.crypto, owner, bytesIn(pointer)))) {
-        this.#deposited.delete(pointer);
-        const { owner } = await ports.uploadKey(keys.name);
-        const replaces = reply.parts.flatMap(part => (part.owner === owner ? part.id : []));
-        // As a lock part it has reserved room, and no other part can block it.
-        if (
-          typeof (await run(
-            putBytes(ports, keys, bytesIn(pointer), { isLock: true, replaces, seenLocks: [] }),
-          )) === 'string'
-        )
-          continue;
-      }
-      this.#deposited.add(pointer);
-    }
-  }
-
   tick(): void {
-    const { driver, enterOldRoom, platform, ciphers } = this.#context;
-    const nowMs = platform.clock.monotonicMs();
+    const nowMs = this.#context.platform.clock.monotonicMs();
     if (nowMs - this.#renewedMs < renewEveryMs || !this.#locks.admins.catalogue.root.has(registrationsMap))
       return;
     this.#renewedMs = nowMs;
     void this.#renew();
-    const waiting =
-      this.#isActive && driver.replica.isOnline
-        ? [...this.pointers()].filter(([one]) => !this.#deposited.has(one))
-        : [];
-    const [pointer, key] = waiting[Math.floor(nowMs / visitMs) % waiting.length] ?? [];
-    if (pointer === this.#visit?.pointer) return;
-    this.close();
-    if (pointer === undefined || key === undefined) return;
-    const room: ReturnType<EnterOldRoom> = enterOldRoom(
-      spaceKeysOf(ciphers.crypto, fromHex(key.place)),
-      platform.network.servers,
-      {
-        present: session => room.send(session, pointer),
-        note: () => undefined,
-      },
-    );
-    room.setOnline(true);
-    this.#visit = { pointer, room };
   }
-  close(): void {
-    this.#visit?.room.close();
-    this.#visit = undefined;
+
+  /** Writes the anchors, pointers and grants that are due. Never rejects. */
+  async renew(): Promise<void> {
+    await this.#renewing;
+    await this.#renew();
   }
 
   get #under(): string {
     return idsOf(this.#context.driver.replica.gate?.access.locks ?? []).join();
   }
-  get #isActive(): boolean {
-    const [{ role, isMoving, leftOut }, { driver }] = [this.#locks.state, this.#context];
+  /** Whether this device may write and hand out pointers. */
+  get isActive(): boolean {
+    const [{ role, isMoving, leftOut, offer }, { driver }] = [this.#locks.state, this.#context];
     return (
       role === 'writer' &&
       !isMoving &&
       leftOut === undefined &&
+      offer?.isByAdmin !== true &&
       !driver.isClosed &&
       driver.replica.gate?.isBehind !== true &&
       !driver.replica.isRecovering
@@ -231,32 +301,65 @@ export class Codes {
       .finally(() => (this.#renewing = undefined)));
   }
   async #writePointers(): Promise<void> {
-    const [{ ciphers, driver, platform, spaceId }, { admins }] = [this.#context, this.#locks];
+    const { driver } = this.#context;
+    const { admins, statements } = this.#locks;
     const { replica } = driver;
     // Behind a lock there may be news that a code has ended.
     const isDue = (): boolean =>
-      this.#isActive &&
+      this.isActive &&
       driver.replica === replica &&
       replica.gate?.access.locks.every(lock => replica.gate?.isLogged(lock, replica) === true) !== false;
-    for (const { key, device } of this.all()) {
-      const isOurs = isDue() && (admins.isOwn || device === this.#device);
-      const link = isOurs && this.pointerOf(key) === undefined ? this.#locks.link('edit') : undefined;
-      if (link !== undefined) {
-        const generation = replica.gate?.access.locks[0]?.older.length ?? 0;
-        const tools = { ...ciphers, ...platform, ...(await platform.load.mailbox(spaceId)) };
-        const box = await sealBox(tools, fromHex(key.sealingKey), {
-          version: 1,
-          link: link.slice(link.indexOf('#') + 1),
-          generation,
-        });
-        if (isDue())
+    for (const { device, anchor } of this.all())
+      if (device === this.#device && anchor && !this.#isCurrent(anchor) && isDue())
+        statements.add(await statements.sign({ ...parseStatement(anchor.text)?.body, ...this.#standing }));
+    const all = this.all();
+    for (const registration of all) {
+      const { key, device, anchor } = registration;
+      const same = all.filter(one => one.key.signingKey === key.signingKey);
+      const isMissing = this.pointerOf(key) === undefined;
+      const isAnchorNew = anchor !== undefined && this.#isCurrent(anchor) && this.#entryOf(key)[2] !== true;
+      if (!isMissing) this.#missingMs.delete(key.signingKey);
+      const isOurs = admins.isOwn || same.some(one => one.device === this.#device);
+      if (
+        registration === same[0] &&
+        isDue() &&
+        (isOurs ? isMissing || isAnchorNew : isMissing && this.#isOverdue(key))
+      ) {
+        const entry = await this.#newEntry(registration);
+        if (entry !== undefined && isDue())
           driver.transact(admins.catalogueId, document =>
-            document.map(pointersMap).set(key.signingKey, [this.#under, toBase64Url(box)]),
+            document.map(pointersMap).set(key.signingKey, entry),
           );
       }
       if (isDue() && admins.all.has(device) && this.isCode(key.signingKey))
         await admins.grant(key.signingKey);
     }
+  }
+
+  #isOverdue({ signingKey }: RecoveryKey): boolean {
+    const nowMs = this.#context.platform.clock.monotonicMs();
+    const sinceMs = this.#missingMs.get(signingKey) ?? nowMs;
+    this.#missingMs.set(signingKey, sinceMs);
+    return nowMs - sinceMs >= leftToAdminMs;
+  }
+
+  /** Undefined while the space has no editing link. */
+  async #newEntry({ key, anchor }: Registration): Promise<Value | undefined> {
+    const link = this.#locks.link('edit');
+    if (link === undefined) return undefined;
+    const lock = this.#context.driver.replica.gate?.access.locks[0];
+    const proof = lock
+      ? proofOf(this.#context.line(), lock).map(({ batch }) => toBase64Url(batch.bytes))
+      : [];
+    const pointer = {
+      link: link.slice(link.indexOf('#') + 1),
+      name: spaceNameOf(this.#locks.admins),
+      ...(anchor
+        ? { version: 2, anchor: anchor.text, locks: proof }
+        : { version: 1, generation: lock?.older.length ?? 0 }),
+    };
+    const box = await sealBox(await this.#tools(), fromHex(key.sealingKey), pointer);
+    return [this.#under, toBase64Url(box), ...(anchor ? [this.#isCurrent(anchor)] : [])];
   }
 
   /** Its nonce covers the rest of the key, so one signature serves as the registration too. */

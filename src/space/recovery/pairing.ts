@@ -16,6 +16,7 @@ import { spaceKeysOf } from '../../base/space-keys.ts';
 import { isWeakKey, isWeakSealingKey } from '../../base/weak-keys.ts';
 import { messageOf, type Statement } from '../../replica/group/person-records.ts';
 import { deviceOf } from '../locks/lock-state.ts';
+import { dismissReports } from '../locks/removal.ts';
 import type { Device } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { isKey } from './code.ts';
@@ -125,8 +126,8 @@ export interface Offered {
   readonly spaceIds: readonly SpaceId[];
   /** Called for each space once both have confirmed. The caller closes the runtime. */
   readonly open: (spaceId: SpaceId) => Promise<SpaceRuntime>;
-  /** Goes to the new device as it is. */
-  readonly settings: object;
+  /** Called once both have confirmed. The result goes to the new device as it is. */
+  readonly settings: (deviceKey: Uint8Array) => Promise<object> | object;
   /** For the link. */
   readonly onSecret: (secret: string) => void;
 }
@@ -152,7 +153,8 @@ export async function addDevice(
     const [message, signature] = [messageOf(tools.crypto, spaceId, statement), bytesOf(consent[spaceId], 64)];
     if (!tools.curves.verify(deviceKey, message, signature)) throw new PairingFailure('invalid');
     const { locks } = await open(spaceId);
-    const { admins } = await locks.load();
+    const loaded = await locks.load();
+    const { admins } = loaded;
     const link = locks.isRemoved ? '' : locks.shareLink();
     if (link === '') continue;
     writeSamePerson(admins, {
@@ -163,9 +165,13 @@ export async function addDevice(
       ],
     });
     await admins.grant(toHex(deviceKey));
+    await dismissReports(loaded, deviceOf(toHex(deviceKey)));
     links.set(spaceId, link.slice(link.indexOf('#') + 1));
   }
-  const box = await sealBox(tools, sealingKey, { links: [...links.values()], settings });
+  const box = await sealBox(tools, sealingKey, {
+    links: [...links.values()],
+    settings: await settings(deviceKey),
+  });
   channel.send({
     type: 'welcome',
     box: toHex(box),

@@ -1,21 +1,26 @@
 /** What an empty device does with a recovery code. */
-import { fromBase64Url, fromHex } from '../../base/bytes.ts';
-import type { SpaceId } from '../../base/ids.ts';
-import { decodeLinkFragment, spaceKeysOf } from '../../base/space-keys.ts';
-import { mailboxKeysOf } from '../../mailbox/keys.ts';
+import { fromHex } from '../../base/bytes.ts';
+import { type SpaceId, isId } from '../../base/ids.ts';
+import { spaceKeysOf } from '../../base/space-keys.ts';
+import type { MailboxFailure } from '../../mailbox/ports.ts';
 import type { Servers } from '../../net/webrtc/old-room.ts';
+import { bytesIn } from '../../sync/locks/keyring.ts';
 import type { EnterOldRoom } from '../locks/old-rooms.ts';
-import { spaceIdOf } from '../locks/opening.ts';
 import type { MailboxAdapter } from '../mailbox/ports.ts';
+import type { System } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
-import type { RecoveryCode } from './code.ts';
+import { type Send, indexTokenOf, readBoxes, tokenOf } from './boxes.ts';
+import { type RecoveryCode, placeOf } from './code.ts';
 import type { Registration } from './codes.ts';
+import { pointerWanted } from './places.ts';
+import { type Pointer, openPointer } from './pointer.ts';
 import { openBox, type Sealing } from './sealed-box.ts';
 import type { Replica } from '../../replica/replica.ts';
 
 /** What a device needs before it has the space. */
-export interface Rendezvous extends Sealing, Pick<MailboxAdapter, 'request'> {
+export interface Rendezvous
+  extends Sealing, Pick<MailboxAdapter, 'request'>, Pick<System, 'after' | 'clock'> {
   readonly servers: Servers;
   readonly enterOldRoom: EnterOldRoom;
 }
@@ -32,66 +37,79 @@ export async function rendezvousOf({ platform, locks, spaceId }: SpaceRuntime): 
     ...adapter,
     enterOldRoom,
     randomBytes: platform.randomBytes,
+    after: platform.after,
+    clock: platform.clock,
     servers: platform.network.servers,
   };
 }
 
-export interface Pointer {
-  readonly spaceId: SpaceId;
-  /** What follows the `#` of an editing link. */
-  readonly link: string;
-  /** How many keys the space had before that link's. */
-  readonly generation: number;
-}
+/** `answered`: every server that keeps mailboxes has been read. */
+export type ServerState = 'answered' | 'unreachable' | 'not-offered';
 
-export async function openPointer(
-  tools: Sealing,
-  code: RecoveryCode,
-  box: Uint8Array,
-): Promise<Pointer | undefined> {
-  const { version, link, generation } = await openBox(tools, code, box);
-  if (version !== 1 || typeof link !== 'string' || typeof generation !== 'number') return undefined;
-  const read = decodeLinkFragment(link);
-  return read.ok ? { spaceId: spaceIdOf(read), link, generation } : undefined;
-}
+const searchAgainMs = { unreachable: 3000, answered: 15_000, 'not-offered': 60_000 };
 
 /**
- * Reports the latest pointer of each space: from the servers before it resolves, and then from members
- * who come online, until `signal` aborts.
+ * Reports each pointer once, until `signal` aborts: those of the servers, which are asked again and again, and those of
+ * members who come online. Resolves after the first round.
  */
 export async function findSpaces(
   tools: Rendezvous,
   code: RecoveryCode,
-  found: (pointer: Pointer) => void,
+  found: (pointers: readonly Pointer[], servers: ServerState) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const [place, latest] = [fromHex(code.key.place), new Map<SpaceId, number>()];
-  const take = async (boxes: readonly Uint8Array[]): Promise<void> => {
-    const pointers = (await Promise.all(boxes.map(box => openPointer(tools, code, box)))).filter(
-      one => one !== undefined,
+  const { key, version } = code;
+  const known = new Set<string>();
+  const places = new Set(version === 1 ? [key.place] : []);
+  let state: ServerState = 'unreachable';
+  const readServer = async (server: string, pointers: Pointer[]): Promise<MailboxFailure | undefined> => {
+    const send: Send = request => tools.request(server, request, signal);
+    const list = async (box: Uint8Array): Promise<void> => {
+      const { spaceId } = await openBox(tools, code, box);
+      if (typeof spaceId === 'string' && isId(spaceId)) places.add(placeOf(key, spaceId as SpaceId));
+    };
+    const take = async (box: Uint8Array): Promise<void> => {
+      const pointer = await openPointer(tools, code, box);
+      if (pointer !== undefined) pointers.unshift(pointer);
+    };
+    const unlisted = version === 1 ? undefined : await readBoxes(send, indexTokenOf(tools, key), known, list);
+    return (
+      unlisted ??
+      (await Promise.all([...places].map(place => readBoxes(send, tokenOf(place), known, take)))).find(
+        Boolean,
+      )
     );
-    for (const pointer of pointers.reverse().sort((a, b) => b.generation - a.generation)) {
-      if (signal.aborted || pointer.generation <= (latest.get(pointer.spaceId) ?? -1)) continue;
-      latest.set(pointer.spaceId, pointer.generation);
-      found(pointer);
-    }
   };
-  const { token } = mailboxKeysOf(tools.crypto, place);
-  const replies = await Promise.all(
-    tools.servers.urls.map(server =>
-      tools.request(server, { type: 'fetch', token, isVisit: true, wantsBytes: true, known: [] }, signal),
-    ),
-  );
-  await take(
-    replies.flatMap(reply =>
-      reply.type === 'parts' ? reply.parts.flatMap(({ bytes }) => (bytes ? [bytes] : [])) : [],
-    ),
-  );
+  const search = async (): Promise<void> => {
+    const pointers: Pointer[] = [];
+    const failures = await Promise.all(tools.servers.urls.map(server => readServer(server, pointers)));
+    const offering = failures.filter(failure => failure !== 'not-offered');
+    state = offering.length === 0 ? 'not-offered' : offering.some(Boolean) ? 'unreachable' : 'answered';
+    if (signal.aborted) return;
+    found(pointers, state);
+    cancel = tools.after(searchAgainMs[state], () => void search());
+  };
+  let cancel = (): void => undefined;
+  signal.addEventListener('abort', () => cancel());
+  await search();
   if (signal.aborted) return;
-  const room = tools.enterOldRoom(spaceKeysOf(tools.crypto, place), tools.servers, {
-    present: () => undefined,
-    note: (_from, text) => void take([fromBase64Url(text) ?? new Uint8Array()]),
-  });
+  const hear = async (text: string): Promise<void> => {
+    if (heard.has(text)) return;
+    const pointer = await openPointer(tools, code, bytesIn(text));
+    if (pointer === undefined || signal.aborted) return;
+    heard.add(text);
+    found([pointer], state);
+  };
+  const heard = new Set<string>();
+  const secret = fromHex(version === 1 ? key.place : placeOf(key, 'room'));
+  const room: ReturnType<EnterOldRoom> = tools.enterOldRoom(
+    spaceKeysOf(tools.crypto, secret),
+    tools.servers,
+    {
+      present: session => room.send(session, pointerWanted),
+      note: (_from, text) => void hear(text),
+    },
+  );
   room.setOnline(true);
   signal.addEventListener('abort', () => room.close());
 }
@@ -105,11 +123,11 @@ export async function claimSpace(
   code: RecoveryCode,
   signal: AbortSignal,
 ): Promise<readonly Registration[] | 'ended' | 'aborted'> {
-  const { admins, codes } = await runtime.locks.load();
+  const { admins, codes, places } = await runtime.locks.load();
   const earlier = () => codes.all().filter(({ key }) => key.signingKey === code.key.signingKey);
   const isEnded = (): boolean => runtime.locks.isRemoved || codes.isEnded(code.key);
   const isHere = (): boolean => {
-    if (codes.reachOf(code.key) === 'nowhere' || earlier().length === 0) return false;
+    if (places.reachOf(code.key) === 'nowhere' || earlier().length === 0) return false;
     return (
       isCaughtUp(runtime.replica) &&
       (admins.all.has(code.key.signingKey) || !earlier().some(({ device }) => admins.all.has(device)))

@@ -240,6 +240,7 @@ test('a code may be typed loosely, and a wrong character is noticed', () => {
   expect(parseCode(` ${text.toLowerCase().replaceAll('-', ' ').replace('0', 'O')} `)).toEqual({
     secret,
     address: 'example.org/club',
+    version: 1,
   });
   expect([text.replace('2', '3'), text.slice(1), ''].map(parseCode)).toEqual([
     undefined,

@@ -70,6 +70,11 @@ export class LocksService implements Locks, Service {
   get isRemoved(): boolean {
     return this.loaded?.state.leftOut !== undefined;
   }
+  /** For `Persons`: the statements that count although a signer was removed. */
+  get keptPersons(): ReadonlySet<string> | undefined {
+    return this.loaded?.terms.keptPersons;
+  }
+
   get state(): LockState {
     const input = this.loaded?.state ?? this.#runtime.replica.clock.size;
     if (this.#state !== undefined && input === this.#input) return this.#state;
@@ -150,6 +155,7 @@ export class LocksService implements Locks, Service {
   async signHandshake(message: Uint8Array): Promise<Uint8Array> {
     await this.settled();
     if (this.loaded?.isShutOut === true) throw new Error('this device was removed from the space');
+    if (this.loaded?.isPaused === true) throw new Error('an admin’s offer has to be answered first');
     return this.#runtime.platform.device.sign(message);
   }
   tick(): void {

@@ -5,6 +5,7 @@
  * A device looks into the mailbox even if its copy of the space has none: the news that somebody has
  * switched it on may be waiting there. It uploads only while the space says so.
  */
+import { equalBytes } from '../../base/bytes.ts';
 import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { Exchange } from '../../mailbox/exchange.ts';
@@ -12,6 +13,7 @@ import { Handover } from '../../mailbox/handover.ts';
 import { mailboxKeysOf, type MailboxKeys } from '../../mailbox/keys.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
+import type { Lock } from '../../sync/locks/records.ts';
 import type { Mailbox, MailboxFailure, MailboxStatus } from '../mailbox/mailbox.ts';
 import { MailboxNotes } from '../mailbox/notes.ts';
 import { portsOf, run } from '../mailbox/ports.ts';
@@ -39,6 +41,9 @@ const storedWithinMs = 2000;
 /** How long making a lock, or closing, waits for the mailbox: a slow host must prevent neither. */
 const catchUpMs = 10_000;
 
+/** What the new mailbox lacks is looked for in this many earlier ones. */
+const earlierReadMax = 3;
+
 /** Everything that belongs to one key of the space. */
 interface Opened {
   readonly replica: Replica;
@@ -47,6 +52,13 @@ interface Opened {
   readonly handover: Handover;
   readonly files: MailboxFiles;
   readonly ports: MailboxPorts;
+  /** It has held this device's whole log at some moment. */
+  wasFilled: boolean;
+  /** The lock erases history, and waits for its base (MAIL21). */
+  withholdsLock: boolean;
+  hasReadEarlier: boolean;
+  /** The person does not want to wait until it is filled. */
+  withdrawsAtOnce: boolean;
 }
 
 export interface MailboxOptions {
@@ -70,6 +82,7 @@ export class MailboxService implements Mailbox, Service {
   readonly #closing = new AbortController();
   #opened: Opened | undefined;
   #server: string | undefined;
+  #keptDays: number | undefined;
   #isOffered: boolean | undefined;
   #isFirstFetchDone = false;
   #failure: MailboxFailure | undefined;
@@ -107,6 +120,13 @@ export class MailboxService implements Mailbox, Service {
     runtime.use(this);
     const unsubscribe = runtime.driver.subscribe(() => this.#stepped());
     this.#closing.signal.addEventListener('abort', unsubscribe);
+    let wasPaused = false;
+    const resumeAfterOffer = (): void => {
+      const isPaused = runtime.locks.loaded?.isPaused === true;
+      if (isPaused !== wasPaused) void this.sync();
+      wasPaused = isPaused;
+    };
+    this.#closing.signal.addEventListener('abort', runtime.locks.subscribe(resumeAfterOffer));
     this.#stepped();
   }
 
@@ -136,6 +156,32 @@ export class MailboxService implements Mailbox, Service {
     this.#checksAll = true;
     return this.#poll();
   }
+  async withdrawEarlier(): Promise<MailboxStatus> {
+    await this.#poll();
+    if (this.#opened !== undefined) this.#opened.withdrawsAtOnce = true;
+    return this.sync();
+  }
+
+  /** Takes what the mailbox holds although a lock has ended its key (MAIL22). */
+  async salvage(): Promise<void> {
+    await this.#inTurn(async () => {
+      const opened = await this.#open();
+      return (await this.#readEnded(opened, opened.keys)) ?? this.#failure;
+    });
+  }
+
+  #readEnded({ ports, replica }: Opened, keys: MailboxKeys): Promise<MailboxFailure | undefined> {
+    const isKeyCurrent = (): boolean => replica === this.#runtime.replica;
+    return run(
+      new Exchange({ ...ports, isKeyCurrent, hearLocks: () => undefined }, replica, keys).fetch(false),
+    );
+  }
+
+  get #earlierKeys(): MailboxKeys[] {
+    const earlier = this.#runtime.locks.loaded?.earlierKeys() ?? [];
+    return earlier.slice(0, earlierReadMax).map(({ storageKey }) => mailboxKeysOf(nobleCrypto, storageKey));
+  }
+
   #poll(): Promise<MailboxStatus> {
     return (this.#next ??= this.#inTurn(() => {
       this.#next = undefined;
@@ -187,9 +233,11 @@ export class MailboxService implements Mailbox, Service {
     if (!isGone)
       await this.#inTurn(async () => {
         const failure = await this.#exchange();
-        const { isLockPending, isLockRefused, hasLeftovers, isFetched } = this.#derive();
+        const { isLockPending, isLockRefused, hasLeftovers, keepsEarlier, isFetched } = this.#derive();
         const opened =
-          isFetched && !(isLockPending || isLockRefused || hasLeftovers) ? this.#opened : undefined;
+          isFetched && !(isLockPending || isLockRefused || hasLeftovers || keepsEarlier)
+            ? this.#opened
+            : undefined;
         isGone =
           opened !== undefined && (await run(opened.exchange.withdraw())) && (await opened.files.withdraw());
         if (isGone) this.close();
@@ -228,10 +276,13 @@ export class MailboxService implements Mailbox, Service {
       runtime.driver,
       () => runtime.mustReopen || !runtime.locks.state.isMoving,
     );
-    const { isCurrent, isLockPending } = this.#status;
-    if (isLockPending || (!isCurrent && (this.#uploads || this.#options.isOnByDefault))) await this.catchUp();
+    const { isCurrent, isLockPending, keepsEarlier } = this.#status;
+    if (isLockPending || keepsEarlier || (!isCurrent && (this.#uploads || this.#options.isOnByDefault)))
+      await this.catchUp();
     if (this.#isFetched && this.isSending && this.#opened?.files.isDelivered(() => false) === false)
       await within(runtime.platform, catchUpMs, runtime.driver, () => !this.isSending);
+    // The exchange that has sent the last file also empties the earlier mailbox.
+    if (this.#isFetched && this.#status.keepsEarlier && this.#status.isCurrent) await this.catchUp();
     this.close();
   }
   close(): void {
@@ -248,6 +299,10 @@ export class MailboxService implements Mailbox, Service {
   get #entry(): unknown {
     return mailboxEntryOf(this.#runtime.replica.document(this.#catalogue));
   }
+  get #hasCodes(): boolean {
+    return this.#runtime.replica.document(this.#catalogue).root.has('recovery');
+  }
+
   get #isOn(): boolean {
     return typeof this.#entry === 'string';
   }
@@ -271,7 +326,8 @@ export class MailboxService implements Mailbox, Service {
     else if (isBack || hasGrown || isOnline !== seen.isOnline || isBatching !== seen.isBatching) {
       this.#seen = { replica, length: delivered.length, isOnline, isBatching };
       // Somebody may just have switched it on.
-      if (isBack || (this.#isOn && !this.#status.isOn)) void this.sync();
+      const hasFirstCode = this.#runtime.locks.loaded === undefined && this.#hasCodes;
+      if (isBack || hasFirstCode || (this.#isOn && !this.#status.isOn)) void this.sync();
       else if (hasGrown && this.#uploads && this.#failures === 0) {
         this.#pendingSinceMs ??= this.#runtime.platform.clock.monotonicMs();
         const isOwn = delivered.at(-1)?.replicaId === replica.replicaId;
@@ -334,15 +390,27 @@ export class MailboxService implements Mailbox, Service {
     this.#isFetched = failure === undefined;
     this.#fetchedInto = replica;
     if (failure === undefined && this.#options.isOnByDefault && this.#entry === undefined) this.setOn(true);
-    if (failure === undefined && this.#mayPut) await this.#handOver(opened);
+    const mayHandOver = failure === undefined && this.#mayPut;
+    const wasEmptied = exchange.parts.length === 0 && this.#isOn;
+    if (mayHandOver) await this.#handOver(opened, false);
+    if (mayHandOver && this.#isOn) await this.#readEarlier(opened);
+    const locks = this.#hasCodes ? await this.#runtime.locks.load() : undefined;
+    await locks?.codes.renew();
+    // Their links are in the log by now, so the upload below includes them.
+    const pointers = new Set(locks?.codes.pointers().keys());
+    let isFilled = !this.#isOn;
     if (failure === undefined && this.#uploads) {
       if (!this.#holdsAll)
         await within(this.#runtime.platform, storedWithinMs, driver, () => replica.status().whole);
       [this.#pendingSinceMs, this.#hasOwnPending] = [undefined, false];
+      const clock = new Map(replica.clock);
+      const isComplete = !replica.isBatching || opened.wasFilled;
       // Merging comes first, since it makes room.
       failure = (await run(exchange.compact())) ?? (await run(exchange.upload()));
       if (failure === 'unseen-lock')
         failure = (await this.#fetch(exchange)) ?? (await run(exchange.upload()));
+      isFilled ||= isComplete && exchange.holds(clock);
+      opened.wasFilled ||= isFilled;
     }
     const offAt =
       failure === undefined && this.#mayPut
@@ -354,10 +422,20 @@ export class MailboxService implements Mailbox, Service {
       const unlisted = await opened.files.refresh(!this.#options.isUnattended);
       failure ??= unlisted;
     }
-    if (replica.document(this.#catalogue).root.has('recovery')) {
-      const { codes } = await this.#runtime.locks.load();
-      if (this.#isFetched) await codes.deposit(opened.ports, checksAll);
+    if (locks !== undefined && this.#isFetched) {
+      const { places } = locks;
+      places.keptDays = this.#keptDays ?? places.keptDays;
+      if (checksAll || wasEmptied) places.doubt();
+      // Until the new mailbox is filled, the earlier pointer leads to more (MAIL20).
+      const unsent =
+        isFilled || opened.wasFilled || replica.gate === undefined
+          ? await places.deposit(opened.ports, pointers)
+          : undefined;
+      isFilled &&= unsent === undefined;
+      failure ??= unsent;
     }
+    if (mayHandOver && isFilled && this.#isOn && opened.files.isPublished(clock => exchange.holds(clock)))
+      await this.#handOver(opened, true);
     if (!driver.isClosed) await this.#notes?.keepSummaries(keys.name, exchange.summaries);
     return failure;
   }
@@ -370,7 +448,11 @@ export class MailboxService implements Mailbox, Service {
     const [{ replica }, keys] = [runtime, mailboxKeysOf(nobleCrypto, runtime.keys.storage)];
     const ports = portsOf(runtime, {
       ...adapter,
-      request: request => adapter.request(this.#server ?? '', request, this.#closing.signal),
+      request: async request => {
+        const reply = await adapter.request(this.#server ?? '', request, this.#closing.signal);
+        if ('keptDays' in reply) this.#keptDays = reply.keptDays;
+        return reply;
+      },
       uploadKey: name => notes.uploadKey(name),
     });
     await replica.loadIndex();
@@ -384,9 +466,21 @@ export class MailboxService implements Mailbox, Service {
         source: this.#options.files,
         isOn: () => this.#isOn && !this.#isClosed && runtime.replica === replica && replica.isOnline,
         changed: () => this.#updateStatus(),
+        earlier: () => this.#earlierKeys,
       },
     );
-    return (this.#opened = { replica, keys, exchange, files, ports, handover: new Handover(ports) });
+    return (this.#opened = {
+      replica,
+      keys,
+      exchange,
+      files,
+      ports,
+      handover: new Handover(ports),
+      wasFilled: false,
+      withholdsLock: false,
+      hasReadEarlier: false,
+      withdrawsAtOnce: false,
+    });
   }
 
   /**
@@ -412,20 +506,53 @@ export class MailboxService implements Mailbox, Service {
     return offering === undefined ? failure : undefined;
   }
 
-  /** Also while the mailbox is off: an earlier one may still hold the space. */
-  async #handOver({ handover, replica }: Opened): Promise<void> {
-    const [{ locks }, checksAll, wasEverOn] = [this.#runtime, this.#checksAll, this.#entry !== undefined];
-    this.#checksAll = false;
+  /** The lock's signer may have been lost before it had filled the new mailbox (MAIL22). */
+  async #readEarlier(opened: Opened): Promise<void> {
+    const { replica } = opened;
+    const { gate } = replica;
+    if (opened.hasReadEarlier || gate?.access.locks.every(lock => gate.isLogged(lock, replica)) !== false)
+      return;
+    for (const keys of this.#earlierKeys.reverse())
+      if ((await this.#readEnded(opened, keys)) !== undefined) return;
+    opened.hasReadEarlier = true;
+  }
+
+  /**
+   * Runs before each upload, to publish the lock, and again once the mailbox `isFilled`, to withdraw (MAIL20). It also
+   * runs while the mailbox is off: an earlier one may still hold the space.
+   */
+  async #handOver(opened: Opened, isFilled: boolean): Promise<void> {
+    const { handover, replica, files } = opened;
+    const { locks } = this.#runtime;
+    if (isFilled && handover.isFinished) return;
+    const checksAll = this.#checksAll && !isFilled;
+    if (checksAll) this.#checksAll = false;
     this.#updateStatus();
     await locks.current();
     if (replica !== this.#runtime.replica) return;
-    const earlier = locks.loaded?.earlierKeys() ?? [];
+    const isAtOnce =
+      !this.#isOn ||
+      opened.withdrawsAtOnce ||
+      locks.loaded?.terms.inForce.some(terms => terms?.withdraws) === true;
+    const withdrawal =
+      isAtOnce || isFilled ? { keptFiles: isAtOnce ? new Set<string>() : files.unmoved } : undefined;
+    const withheld = withdrawal === undefined && !opened.wasFilled ? erasingLockOf(opened) : undefined;
+    const earlier = (locks.loaded?.earlierKeys() ?? []).map(key => ({
+      ...key,
+      isExpected: key.isExpected && this.#entry !== undefined,
+      records: key.records.filter(
+        bytes => withheld === undefined || !equalBytes(bytes, withheld.batch.bytes),
+      ),
+    }));
+    // An earlier removal may be unsent too, and does not wait.
     await run(
-      handover.run(
-        earlier.map(key => ({ ...key, isExpected: key.isExpected && wasEverOn })),
+      (withheld ? new Handover(opened.ports) : handover).run(
+        earlier.slice(withheld ? 1 : 0),
         checksAll,
+        withdrawal,
       ),
     );
+    opened.withholdsLock = withheld !== undefined;
   }
 
   // ── Status ────────────────────────────────────────────────────────────────────────────────────────────────
@@ -438,7 +565,7 @@ export class MailboxService implements Mailbox, Service {
 
   #derive(): MailboxStatus {
     const [{ replica }, isOn] = [this.#runtime, this.#isOn];
-    const { handover, exchange, files } =
+    const { handover, exchange, files, withholdsLock } =
       (this.#opened?.replica === replica ? this.#opened : undefined) ?? {};
     const failure = this.#failure ?? files?.failure;
     const isHandedOver = (handover?.state ?? 'pending') !== 'pending' || replica.isReader;
@@ -468,6 +595,7 @@ export class MailboxService implements Mailbox, Service {
       isLockRefused: handover?.state === 'refused',
       isLockPending: !isHandedOver && wasEverOn && replica.gate !== undefined && this.#isOffered !== false,
       hasLeftovers: handover?.hasLeftovers === true,
+      keepsEarlier: handover?.keepsOwn === true || withholdsLock === true,
     };
   }
   #updateStatus(): void {
@@ -479,4 +607,13 @@ export class MailboxService implements Mailbox, Service {
       for (const notify of [...this.#subscribers]) notify();
     });
   }
+}
+
+/** The lock in force, if it erases history and the mailbox has no base yet. Nobody could follow it (MAIL21). */
+function erasingLockOf({ replica: { gate }, exchange }: Opened): Lock | undefined {
+  if (gate?.access.locks.length !== 1) return undefined;
+  const hasBase = gate.bases.some(({ replicaId, sequence }) =>
+    exchange.holds(new Map([[replicaId, sequence + 1]])),
+  );
+  return hasBase ? undefined : gate.access.locks.find(({ batch }) => gate.isErased(batch));
 }

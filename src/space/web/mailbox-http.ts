@@ -6,6 +6,7 @@ import {
   encodeRequest,
   fileLimitHeader,
   type Request,
+  keptDaysHeader,
 } from '../../mailbox/messages.ts';
 import type { MailboxFailure, Reply } from '../../mailbox/ports.ts';
 
@@ -39,8 +40,9 @@ export async function requestOf(server: string, request: Request, closing: Abort
     const response = await fetch(url, { method: 'POST', body, keepalive, redirect: 'error', signal });
     const answer = decodeAnswer(await bodyOf(response, progressed));
     const fileBytesMax = parseInt(response.headers.get(fileLimitHeader) ?? '', 10);
+    const keptDays = parseFloat(response.headers.get(keptDaysHeader) ?? '');
     return answer.ok
-      ? { ...answer.value, ...(fileBytesMax >= 0 && { fileBytesMax }) }
+      ? { ...answer.value, ...(fileBytesMax >= 0 && { fileBytesMax }), ...(keptDays >= 0 && { keptDays }) }
       : { type: 'refused', reason: failureOf(response) };
   } catch {
     return { type: 'refused', reason: 'unreachable' };

@@ -8,7 +8,7 @@ import type { Key, Keyring } from '../../base/keyring.ts';
 import type { Crypto } from '../../base/ports.ts';
 import type { Root } from './access.ts';
 import { rootIn } from './lock-keys.ts';
-import { decodeRecord, type LockRecord } from './records.ts';
+import { decodeRecord, type LockRecord, type Evidence } from './records.ts';
 
 export const emptyKeyring: Keyring = { version: 1, records: [], rooms: [], declined: [] };
 
@@ -95,7 +95,7 @@ export function newsIn(crypto: Crypto, spaceId: SpaceId, keyring: Keyring): Lock
 }
 
 /** The same keyring if it has them all. */
-export function withNews(keyring: Keyring, records: readonly LockRecord[]): Keyring {
+export function withNews(keyring: Keyring, records: readonly Evidence[]): Keyring {
   const texts = records
     .map(({ batch }) => toBase64Url(batch.bytes))
     .filter(text => !keyring.records.includes(text));

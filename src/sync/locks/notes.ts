@@ -7,7 +7,7 @@ import { decode, Writer } from '../../base/codec.ts';
 import type { BatchId } from '../../base/ids.ts';
 import { locksAtOnceMax, noteBytesMax, roomPeersMax } from '../../base/limits.ts';
 import { idsOf, inForce, upTo, type LockChain } from './access.ts';
-import { readIds, writeIds, type LockRecord } from './records.ts';
+import { readIds, writeIds, type Evidence } from './records.ts';
 
 const version = 1;
 
@@ -41,7 +41,7 @@ export function decodeNote(bytes: Uint8Array): Note | undefined {
 /** One side of the talks in a room. A thing is said once after a greeting, so every talk ends. */
 export class Notes {
   /** By session, the latest last: whether it knows what we have, and the locks it was given. */
-  readonly #told = new Map<string, { knows: boolean; readonly given: Set<BatchId> }>();
+  readonly #told = new Map<string, { knows: boolean; readonly given: Set<string> }>();
 
   /** What a device that has left the room says to each session that it sees there. */
   greeting(session: string, line: LockChain): Note {
@@ -54,7 +54,7 @@ export class Notes {
    * `line`: ours, with what the note has added to it. `acceptances`, and the lineage among them, go to a device that follows
    * none of these locks.
    */
-  answers(session: string, note: Note, line: LockChain, acceptances: readonly LockRecord[] = []): Note[] {
+  answers(session: string, note: Note, line: LockChain, acceptances: readonly Evidence[] = []): Note[] {
     if (note.greets) this.#told.delete(session);
     const told = this.#toldTo(session);
     const theirs = upTo(line, note.have);
@@ -78,7 +78,7 @@ export class Notes {
   }
 
   #toldTo(session: string) {
-    const told = this.#told.get(session) ?? { knows: false, given: new Set<BatchId>() };
+    const told = this.#told.get(session) ?? { knows: false, given: new Set<string>() };
     this.#told.set(session, told);
     const [oldest = session] = this.#told.keys();
     if (this.#told.size > roomPeersMax) this.#told.delete(oldest);

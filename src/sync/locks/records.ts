@@ -232,3 +232,8 @@ export function isSigned(curves: Curves, record: LockRecord): boolean {
   if (record.type !== 'entry') return true;
   return curves.verify(fromHex(record.link), entryMessage(batch.spaceId, signer), record.proof);
 }
+
+/** A record, or other signed bytes that travel with locks. Released versions skip those. */
+export interface Evidence {
+  readonly batch: { readonly id: string; readonly bytes: Uint8Array };
+}

@@ -20,6 +20,7 @@ import {
   rootOf,
   upTo,
   type LockChain,
+  type Root,
 } from './access.ts';
 import { bytesIn, keyOf, type Move } from './keyring.ts';
 import { isKeyOf, keptSeedOf, keyForDevice, keyForLink, rootIn, secretOf } from './lock-keys.ts';
@@ -33,6 +34,8 @@ export interface Holder {
   readonly keyring: Keyring;
   /** Under the locks by which it works; undefined if there are none. */
   readonly writers: ReadonlySet<PublicKey> | undefined;
+  /** The other roots whose signers are admins here. */
+  readonly adminRoots?: ReadonlySet<Root>;
 }
 
 /** Locks that a device can go to. */
@@ -49,6 +52,8 @@ export interface Succession {
   readonly line: LockChain;
   readonly follow?: LockTransition;
   readonly offer?: LockTransition;
+  /** An admin's offer is open, so nothing may leave under the present key (LOCK37). */
+  readonly isPaused?: boolean;
   /** Its founder's lock in force that does not list it. */
   readonly leftOut?: Lock;
   /** Somebody else's that does not. */
@@ -60,12 +65,57 @@ export interface Succession {
 export function successionOf(holder: Holder, heard: readonly Lock[]): Succession {
   const lines = linesAmong(heard);
   const line = ownLineAmong(holder, lines);
-  return {
-    line,
-    ...amongOthers(holder, line, lines),
-    ...inLine(holder, line),
-    ...byLink(holder, line, lines),
-  };
+  const next = { line, ...amongOthers(holder, line, lines), ...inLine(holder, line) };
+  const offer = adminOfferAmong(holder, line, lines);
+  const isPaused = offer !== undefined && !overrides(holder, next, offer);
+  return { ...(isPaused ? { line, offer, isPaused } : next), ...byLink(holder, line, lines) };
+}
+
+/** The latest offer that would be open if the person had not declined it. */
+export function declinedOf(holder: Holder, heard: readonly Lock[]): LockTransition | undefined {
+  const { keyring } = holder;
+  if (keyring.declined.length === 0) return undefined;
+  const lines = linesAmong(heard);
+  const declined = lines.filter(line => keyring.declined.includes(rootOf(firstOf(line))));
+  return amongOthers(
+    { ...holder, keyring: { ...keyring, declined: [] } },
+    ownLineAmong(holder, lines),
+    declined,
+  ).offer;
+}
+
+export const ownLineOf = (holder: Holder, heard: readonly Lock[]): LockChain =>
+  ownLineAmong(holder, linesAmong(heard));
+
+function adminOfferAmong(
+  holder: Holder,
+  own: LockChain,
+  lines: readonly LockChain[],
+): LockTransition | undefined {
+  return linesBeside(holder, own, lines)
+    .map(line => ({ line, locks: inForce(line) }))
+    .find(({ line, locks }) => {
+      const first = firstOf(line);
+      if (first.signer === holder.device || first.signer === own[0]?.signer) return false;
+      return (
+        holder.adminRoots?.has(rootOf(first)) === true && locks.every(lock => admits(holder, lock, locks))
+      );
+    });
+}
+
+/** Whether `next` has a lock that takes effect although the offer is open (LOCK38). */
+function overrides(
+  { keyring, device }: Holder,
+  { follow, leftOut }: Succession,
+  offer: LockTransition,
+): boolean {
+  const stays = ({ signer }: Lock): boolean => offer.locks.every(lock => isListed(lock, signer));
+  if (follow === undefined) return leftOut !== undefined && stays(leftOut);
+  const followed = upTo(follow.line, keyring.under ?? []);
+  return (
+    follow.locks.every(({ signer }) => signer === device) ||
+    follow.line.every(lock => followed.includes(lock) || stays(lock))
+  );
 }
 
 function linesAmong(heard: readonly Lock[]): LockChain[] {
@@ -142,7 +192,7 @@ function inLine(holder: Holder, line: LockChain): Partial<Succession> {
 
 /** The other founders' lines that the device has to reckon with. */
 function linesBeside(
-  { keyring, writers, device }: Holder,
+  { keyring, writers, device, adminRoots }: Holder,
   own: LockChain,
   lines: readonly LockChain[],
 ): LockChain[] {
@@ -154,7 +204,8 @@ function linesBeside(
   return lines.filter(line => {
     const first = firstOf(line);
     if (line === own || passed.has(rootOf(first))) return false;
-    if (first.signer !== device && writers?.has(first.signer) === false) return false;
+    const isVouched = first.signer === device || adminRoots?.has(rootOf(first)) === true;
+    if (!isVouched && writers?.has(first.signer) === false) return false;
     // Each lock holds the keys before it, so one with fewer is from a time that we have left.
     if (first.older.length < (ours?.older.length ?? 0)) return false;
     // Otherwise two admins could each go over to the other's root (LOCK28).

@@ -76,19 +76,24 @@ export class PersonBook {
    * The store may say something else. `founderKey`: in hex, of who has begun the group. `writers`:
    * under a lock, the devices whose statements count.
    */
-  async look(founderKey: string | undefined, writers?: Readable['writers']): Promise<void> {
+  async look(
+    founderKey: string | undefined,
+    writers?: Readable['writers'],
+    kept?: Readable['kept'],
+  ): Promise<void> {
     for (const command of this.#unsent.splice(0)) this.#send(command);
     const versions = this.#statements();
     const read = [
       founderKey,
       writers?.size,
+      kept?.size,
       ...versions.map(({ key, value }) => key + String(value?.length)),
     ].join();
     if (this.#isReading || read === this.#read) return;
     this.#isReading = true;
     const founder = founderKey === undefined ? undefined : deviceIdOf(nobleCrypto, fromHex(founderKey));
     this.#persons = await checked(
-      holds => new Persons(versions, founder, { ...this.#readable(holds), writers }),
+      holds => new Persons(versions, founder, { ...this.#readable(holds), writers, kept }),
       this.#signer.verify,
     );
     const others = this.#persons.of(this.#own).filter(device => device !== this.#own);

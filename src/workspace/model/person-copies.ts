@@ -65,13 +65,17 @@ export class PersonCopies {
   }
 
   /** Derives persons again if the copies, the founder or the writers have changed. True if it did. */
-  async read(founderKey: string | undefined, writers: Readable['writers']): Promise<boolean> {
+  async read(
+    founderKey: string | undefined,
+    writers: Readable['writers'],
+    kept?: Readable['kept'],
+  ): Promise<boolean> {
     const statements = statementsIn(this.#catalogue);
-    const inputs = [founderKey, writers?.size, ...statements.map(({ key }) => key)].join();
+    const inputs = [founderKey, writers?.size, kept?.size, ...statements.map(({ key }) => key)].join();
     if (statements.length === 0 || inputs === this.#inputs) return false;
     this.#inputs = inputs;
     const founder = founderKey === undefined ? undefined : deviceIdOf(nobleCrypto, fromHex(founderKey));
-    const readable = { crypto: nobleCrypto, spaceId: this.#spaceId, writers };
+    const readable = { crypto: nobleCrypto, spaceId: this.#spaceId, writers, kept };
     const persons = await checked(holds => new Persons(statements, founder, { ...readable, holds }));
     if (inputs === this.#inputs) this.#persons = persons;
     return true;

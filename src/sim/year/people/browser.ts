@@ -6,23 +6,26 @@ import { readWholeLog } from '../../../space/backup/whole-log.ts';
 import { deviceOf } from '../../../space/locks/lock-state.ts';
 import {
   type RecoveryCode,
-  type RecoveryKey,
-  codeBytes,
   recoveryCodeOf,
+  fingerprintOf,
+  newCodeSecret,
 } from '../../../space/recovery/code.ts';
+import { ownDevicesIn, removeLost } from '../../../space/recovery/lost-device.ts';
+import { recoverableUntilMs } from '../../../space/recovery/outlook.ts';
 import { addDevice, joinPerson } from '../../../space/recovery/pairing.ts';
-import {
-  type Pointer,
-  type Rendezvous,
-  findSpaces,
-  openPointer,
-  rendezvousOf,
-} from '../../../space/recovery/recover.ts';
+import { PersonService, fetchRecord, sendRecord } from '../../../space/recovery/person-sync.ts';
+import { type Pointer, openPointer } from '../../../space/recovery/pointer.ts';
+import { findSpaces, rendezvousOf } from '../../../space/recovery/recover.ts';
+import { recoverSpaces } from '../../../space/recovery/space-recovery.ts';
 import { bytesIn } from '../../../sync/locks/keyring.ts';
+import type { Lock } from '../../../sync/locks/records.ts';
 import { VirtualDevice, ciphers } from '../device.ts';
 import { Member } from '../member.ts';
-import { claim } from '../newcomers.ts';
 import type { VirtualWorld } from '../world.ts';
+
+import { Person } from '../../../space/recovery/person.ts';
+
+const never = new AbortController().signal;
 
 export type Printout = RecoveryCode;
 
@@ -38,22 +41,35 @@ export class Browser {
   readonly #world: VirtualWorld;
   /** The empty space of the start page, which lends its platform. */
   readonly #start: VirtualDevice;
-  #codes: RecoveryKey[] = [];
+  readonly #services = new Map<Member, PersonService>();
+  #person!: Person;
 
-  constructor(world: VirtualWorld, name: string) {
+  static async open(world: VirtualWorld, name: string): Promise<Browser> {
+    const browser = new Browser(world, name);
+    const runtime = await browser.#start.open();
+    let stored: string | undefined;
+    browser.#person = new Person(await rendezvousOf(runtime), runtime.platform, {
+      read: () => stored,
+      write: text => void (stored = text),
+    });
+    await runtime.stop();
+    return browser;
+  }
+
+  private constructor(world: VirtualWorld, name: string) {
     this.name = name;
     this.#world = world;
     this.#start = new VirtualDevice(world, name);
     this.deviceId = deviceOf(toHex(this.#start.device.deviceKey));
   }
 
-  async #tools(): Promise<Rendezvous> {
-    const runtime = await this.#start.open();
-    return rendezvousOf(runtime).finally(() => runtime.stop());
+  get person(): Person {
+    return this.#person;
   }
 
   /** Without a link, it founds a space. */
   async join(link?: string): Promise<Member> {
+    await fetchRecord(this.#person, never);
     const fresh = new Member(this.#world, this.name, link, this.#start.device);
     const { spaceId } = fresh.credentials;
     const member = this.spaces.get(spaceId) ?? fresh;
@@ -68,13 +84,15 @@ export class Browser {
   }
 
   async #open(member: Member): Promise<void> {
+    const { isOpen } = member;
     await member.visit();
     await member.mailbox.sync();
-    const [key, ...replaced] = this.#codes;
-    if (key !== undefined) await (await member.runtime.locks.load()).codes.register(key, replaced);
+    if (!isOpen) this.#services.set(member, new PersonService(member.runtime, this.#person));
+    await this.#services.get(member)?.apply();
   }
 
   async openAll(): Promise<Member[]> {
+    await fetchRecord(this.#person, never);
     const members = [...this.spaces.values()];
     await Promise.all(members.map(member => this.#open(member)));
     await this.#world.sleep(1500);
@@ -82,6 +100,7 @@ export class Browser {
   }
 
   async close(): Promise<void> {
+    await sendRecord(this.#person, never);
     const open = [...this.spaces.values()].filter(({ isOpen }) => isOpen);
     await Promise.all(open.map(({ mailbox, runtime }) => mailbox.sync().then(() => runtime.close())));
   }
@@ -91,40 +110,41 @@ export class Browser {
   }
 
   async makeCode(): Promise<Printout> {
-    const code = recoveryCodeOf(ciphers, this.#world.system.randomBytes(codeBytes));
-    this.#codes.unshift(code.key);
+    const code = recoveryCodeOf(ciphers, newCodeSecret(this.#world.system.randomBytes), 2);
+    await fetchRecord(this.#person, never);
+    await this.#person.adopt(code);
     await this.openAll();
     return code;
   }
 
-  async add(second: Browser): Promise<void> {
+  async add(second: Browser, spaceIds = [...this.spaces.keys()]): Promise<void> {
     await this.openAll();
     const done = new AbortController();
-    const side = { tools: await this.#tools(), signal: done.signal, confirm: () => Promise.resolve(true) };
+    const side = { tools: this.#person.tools, signal: done.signal, confirm: () => Promise.resolve(true) };
     let secret = '';
     const adding = addDevice(
       { ...side, device: this.#start.device },
       {
-        spaceIds: [...this.spaces.keys()],
+        spaceIds,
         open: spaceId => Promise.resolve((this.spaces.get(spaceId) as Member).runtime),
-        settings: {},
+        settings: key => this.#person.pairWith(toHex(key)),
         onSecret: made => (secret = made),
       },
     );
-    const { links } = await joinPerson({ ...side, device: second.#start.device }, secret);
+    const { links, settings } = await joinPerson({ ...side, device: second.#start.device }, secret);
     await adding;
     done.abort();
-    second.#codes = [...this.#codes];
+    await second.#person.pairWith(this.#person.key);
+    await second.#person.merge(settings);
     for (const link of links) await second.join(link);
     await this.#world.sleep(2000);
   }
 
   /** For how many days Settings says that the mailbox brings the space back. */
   safeDays({ runtime, mailbox }: Member): number | undefined {
-    const [key] = this.#codes;
-    return key && runtime.locks.loaded?.codes.reachOf(key) === 'server' && mailbox.status.isCurrent
-      ? Infinity
-      : undefined;
+    const { current } = this.#person.record;
+    const untilMs = current && recoverableUntilMs(runtime, mailbox.status, current.key);
+    return untilMs && Math.floor((untilMs - this.#world.system.clock.wallMs()) / 86_400_000);
   }
 
   backUp(): Promise<BackupFile[]> {
@@ -137,31 +157,53 @@ export class Browser {
     );
   }
 
-  async #pointers(code: Printout): Promise<Pointer[]> {
+  /** The spaces to which the server has a pointer for this code. */
+  async find(code: Printout): Promise<SpaceId[]> {
     const found: Pointer[] = [];
     const done = new AbortController();
-    await findSpaces(await this.#tools(), code, pointer => found.push(pointer), done.signal);
-    await this.#world.sleep(10_000);
+    await findSpaces(this.#person.tools, code, pointers => found.push(...pointers), done.signal);
     done.abort();
-    return found;
+    return found.map(({ spaceId }) => spaceId);
   }
 
-  /** The spaces to which the code has a pointer. */
-  async find(code: Printout): Promise<SpaceId[]> {
-    return (await this.#pointers(code)).map(({ spaceId }) => spaceId);
-  }
-
-  async recover(code: Printout, backups: readonly BackupFile[]): Promise<void> {
-    for (const { pointers, batches } of backups)
-      for (const box of pointers) {
-        const pointer = await openPointer(await this.#tools(), code, box);
-        if (pointer === undefined) continue;
-        const { driver, replica } = (await this.join(pointer.link)).runtime;
-        await feedBatches({ driver, replica, run: effects => driver.run(effects) }, batches);
-      }
-    for (const { link } of await this.#pointers(code)) await this.join(link);
-    for (const member of this.spaces.values()) await claim(this.#world, member, code);
-    this.#codes = [code.key];
+  /** `accepts`: answers the question about a root that the code's devices never saw. Returns how each space has ended. */
+  async recover(
+    code: Printout,
+    backups: readonly BackupFile[] = [],
+    accepts = (_first: Lock) => true,
+    ms = 8000,
+  ): Promise<string[]> {
+    const { tools } = this.#person;
+    const done = new AbortController();
+    const files = new Map<Pointer, BackupFile>();
+    const states = new Map<SpaceId, string>();
+    for (const file of backups)
+      for (const pointer of await Promise.all(file.pointers.map(box => openPointer(tools, code, box))))
+        if (pointer !== undefined) files.set(pointer, file);
+    const take = recoverSpaces({
+      tools,
+      code,
+      signal: done.signal,
+      confirm: first => Promise.resolve(accepts(first)),
+      join: async pointer => {
+        const member = await this.join(pointer.link);
+        const { driver, replica } = member.runtime;
+        await feedBatches(
+          { driver, replica, run: effects => driver.run(effects) },
+          files.get(pointer)?.batches ?? [],
+        );
+        return member;
+      },
+      report: async ({ spaceId }, state) => {
+        states.set(spaceId, state.type);
+        if ('earlier' in state) await this.#person.recovered(code, state.earlier);
+      },
+    });
+    take([...files.keys()]);
+    await findSpaces(tools, code, take, done.signal);
+    await this.#world.sleep(ms);
+    done.abort();
+    return [...states.values()];
   }
 
   /** Does nothing unless this device is an admin. */
@@ -173,19 +215,49 @@ export class Browser {
     await this.#world.sleep(3000);
   }
 
-  /** `own`: the devices that the person recognizes. Returns a new code if the app asks for one. */
-  async reportLost(
-    lost: Browser,
-    _own: readonly Browser[],
-    _printout: Printout,
-  ): Promise<Printout | undefined> {
-    for (const member of await this.openAll()) await this.remove(member, [lost.deviceId]);
-    return undefined;
+  /** `own`: the devices that the person recognizes. Returns whether the printed code still covers every space. */
+  async reportLost(stolen: Browser, own: readonly Browser[], printout: Printout): Promise<boolean> {
+    const person = this.#person;
+    const lost = [stolen.#person.key];
+    const members = await this.openAll();
+    const tied = members.flatMap(({ runtime: { locks } }) =>
+      locks.loaded ? ownDevicesIn(locks.loaded) : [],
+    );
+    const listed = new Set([...tied, ...person.record.devices.map(({ key }) => key)]);
+    const strangers = [...listed].filter(key => ![stolen, ...own].some(one => one.#person.key === key));
+    await person.lose([...lost, ...strangers]);
+    await person.choose(printout);
+    await sendRecord(person, never);
+    await Promise.all(
+      members.map(async member => {
+        await this.#open(member);
+        await removeLost(
+          member.runtime,
+          { lost, strangers, fingerprint: fingerprintOf(printout.key), name: this.name },
+          false,
+        );
+      }),
+    );
+    await this.#world.sleep(3000);
+    return members.every(({ runtime }) => runtime.locks.loaded?.places.reachOf(printout.key) !== 'nowhere');
   }
 
-  /** Says yes to what the open spaces ask. */
-  async agree(_printout: Printout): Promise<void> {
-    for (const { runtime } of this.spaces.values()) runtime.locks.answer(true);
-    await this.#world.sleep(2000);
+  /** Says yes to what the open spaces ask, except to what `isStolen` devices have signed. */
+  async agree(printout: Printout, isStolen: (device: DeviceId) => boolean): Promise<void> {
+    if (this.#person.record.current?.key.signingKey === printout.key.signingKey) this.#person.confirmCode();
+    await Promise.all(
+      [...this.spaces.values()].map(async member => {
+        const { locks } = member.runtime;
+        for (let turns = 0; turns < 3; turns++) {
+          const offer = locks.state.offer ?? locks.state.declined;
+          if (offer === undefined) break;
+          locks.answer(!isStolen(offer.deviceId));
+          await this.#world.sleep(2000);
+        }
+        const reported = locks.state.reportedLost?.map(({ deviceId }) => deviceId) ?? [];
+        if (reported.length > 0) await this.remove(member, reported);
+        await this.#services.get(member)?.apply();
+      }),
+    );
   }
 }

@@ -1,7 +1,8 @@
 /** Runs the episodes of a plan. People do only what the app offers them (`browser.ts`), and believe what it says. */
 import { assertNever } from '../../../base/assert.ts';
-import type { DocumentId } from '../../../base/ids.ts';
+import type { DocumentId, DeviceId } from '../../../base/ids.ts';
 import { SeededRandom } from '../../../base/random.ts';
+import { deviceOf } from '../../../space/locks/lock-state.ts';
 import { Directory } from '../../../workspace/model/people.ts';
 import { must } from '../../checker.ts';
 import { type Member, wordsOf } from '../member.ts';
@@ -38,6 +39,7 @@ class Neighbours {
   devices = 0;
   readonly #world: VirtualWorld;
   readonly #people: Neighbour[] = [];
+  readonly #stolen = new Set<DeviceId>();
   #random = new SeededRandom(0);
   #words = 0;
 
@@ -95,8 +97,8 @@ class Neighbours {
     return this.#random.below(2) === 0;
   }
 
-  #newBrowser(name: string): Browser {
-    return new Browser(this.#world, `${name} ${String(++this.devices)}`);
+  #newBrowser(name: string): Promise<Browser> {
+    return Browser.open(this.#world, `${name} ${String(++this.devices)}`);
   }
 
   #browserOf({ browsers }: Neighbour): Browser {
@@ -104,7 +106,7 @@ class Neighbours {
   }
 
   async #newPerson(name: string): Promise<Neighbour> {
-    const browser = this.#newBrowser(name);
+    const browser = await this.#newBrowser(name);
     return { name, browsers: [browser], printouts: [await browser.makeCode()] };
   }
 
@@ -127,7 +129,7 @@ class Neighbours {
   }
 
   async #pair(person: Neighbour, first: Browser): Promise<void> {
-    const second = this.#newBrowser(person.name);
+    const second = await this.#newBrowser(person.name);
     await first.add(second);
     person.browsers.push(second);
     await first.close();
@@ -139,7 +141,7 @@ class Neighbours {
     for (const { browsers, printouts } of this.#people)
       for (const browser of browsers) {
         await browser.openAll();
-        await browser.agree(printouts[0] as Printout);
+        await browser.agree(printouts[0] as Printout, device => this.#stolen.has(device));
         await browser.close();
       }
   }
@@ -152,7 +154,7 @@ class Neighbours {
   async #newSpace(person: Neighbour, other: Neighbour): Promise<void> {
     const { runtime } = await this.#share(this.#browserOf(other), this.#browserOf(person));
     for (const [age, printout] of person.printouts.entries()) {
-      const isFound = (await this.#newBrowser('Probe').find(printout)).includes(runtime.spaceId);
+      const isFound = (await (await this.#newBrowser('Probe')).find(printout)).includes(runtime.spaceId);
       must(
         isFound === (age === 0),
         'only the current code opens a later space',
@@ -170,7 +172,7 @@ class Neighbours {
       await this.#world.sleep(17_000);
     }
     await browser.crash();
-    const found = await this.#newBrowser('Probe').find(absent.printouts[0] as Printout);
+    const found = await (await this.#newBrowser('Probe')).find(absent.printouts[0] as Printout);
     must(
       [...browser.spaces.keys()].every(id => found.includes(id)),
       'members keep a code alive',
@@ -216,8 +218,12 @@ class Neighbours {
   }
 
   async #recover(person: Neighbour, lost: Browser, backups: readonly BackupFile[] = []): Promise<Browser> {
-    const next = this.#newBrowser(person.name);
-    await next.recover(person.printouts[0] as Printout, backups);
+    const next = await this.#newBrowser(person.name);
+    await next.recover(
+      person.printouts[0] as Printout,
+      backups,
+      ({ signer }) => !this.#stolen.has(deviceOf(signer)),
+    );
     person.browsers = [...person.browsers.filter(one => one !== lost), next];
     return next;
   }
@@ -249,17 +255,20 @@ class Neighbours {
 
     const thieves = [stolen];
     const theirCode = this.#random.below(3) === 0 ? await stolen.makeCode() : undefined;
-    if (this.#random.below(3) === 0) thieves.push(this.#newBrowser('Thief'));
+    if (this.#random.below(3) === 0) thieves.push(await this.#newBrowser('Thief'));
     for (const second of thieves.slice(1)) await stolen.add(second);
     for (const thief of thieves) await thief.close();
     this.#note(
       'reports',
       `${owner.name} reports ${stolen.name}; the thief has ${String(thieves.length)} devices${theirCode ? ' and a code' : ''}`,
     );
-    const printout = await owner.reportLost(stolen, person.browsers, person.printouts[0] as Printout);
-    if (printout !== undefined) person.printouts.unshift(printout);
+    for (const { deviceId } of thieves) this.#stolen.add(deviceId);
+    const isCovered = await owner.reportLost(stolen, person.browsers, person.printouts[0] as Printout);
+    // The app advises a new code, since a stolen admin's device can sign anchors for the old one.
+    const thiefLocks = this.#maybe();
+    if (!isCovered || thiefLocks) person.printouts.unshift(await owner.makeCode());
     await owner.close();
-    if (this.#maybe()) {
+    if (thiefLocks) {
       this.#note('thiefLocks');
       for (const member of await stolen.openAll()) await stolen.remove(member, [owner.deviceId]);
       await stolen.close();
@@ -280,7 +289,7 @@ class Neighbours {
           () => `${person.name} has two`,
         );
     if (theirCode !== undefined) {
-      const third = this.#newBrowser('Thief');
+      const third = await this.#newBrowser('Thief');
       await third.recover(theirCode, []);
       thieves.push(third);
     }

@@ -1,0 +1,15 @@
+/** What tells a person's devices apart, since they all have the person's name. A device says it of itself. */
+import type { DeviceId } from '../../base/ids.ts';
+import type { Platform } from '../runtime/platform.ts';
+import { deviceOf } from './lock-state.ts';
+import type { Statements } from './statements.ts';
+
+export type DeviceKind = 'phone' | 'computer' | 'device';
+
+export const readKind = (value: unknown): DeviceKind =>
+  value === 'phone' || value === 'computer' ? value : 'device';
+
+export const ownKind = ({ host }: Platform): DeviceKind => (host.traits().isMobile ? 'phone' : 'computer');
+
+export const kindIn = (statements: Statements, device: DeviceId): DeviceKind =>
+  readKind(statements.find({ type: 'device' }).find(({ signer }) => deviceOf(signer) === device)?.body.kind);

@@ -1,0 +1,100 @@
+/**
+ * Signed JSON, for what released versions must pass on without reading it (docs/protocols/recovery.md). Any writer can
+ * overwrite a map's entry, and erasing drops a batch's signature. So a statement has its own, and lives in a grow-only set.
+ */
+import { fromHex, toHex, utf8 } from '../../base/bytes.ts';
+import { isWeakKey } from '../../base/weak-keys.ts';
+import type { Value } from '../../crdt/value.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import type { Ciphers } from '../../sync/locks/lock-keys.ts';
+import type { PublicKey } from '../../sync/locks/records.ts';
+import type { Device } from '../runtime/platform.ts';
+import type { Admins } from './admins.ts';
+
+const prefix = 'S1';
+const statementsSet = 'accessStatements';
+
+export type Signer = Pick<Device, 'deviceKey' | 'sign'>;
+
+export interface SignedStatement {
+  readonly text: string;
+  readonly signer: PublicKey;
+  readonly signature: string;
+  readonly body: Readonly<Record<string, unknown>>;
+}
+
+const digestOf = (scope: string, json: string): Uint8Array =>
+  nobleCrypto.hashParts('peerloom/statement', [utf8(scope), utf8(json)]);
+
+export const stringsIn = (value: unknown): string[] =>
+  Array.isArray(value) ? value.filter(one => typeof one === 'string') : [];
+
+/** `scope`: what it is about, such as a space's id. It counts nowhere else. */
+export async function signStatement(signer: Signer, scope: string, body: object): Promise<string> {
+  const json = JSON.stringify(body);
+  return prefix + toHex(signer.deviceKey) + toHex(await signer.sign(digestOf(scope, json))) + json;
+}
+
+/** Does not check the signature. */
+export function parseStatement(text: unknown): SignedStatement | undefined {
+  if (typeof text !== 'string') return undefined;
+  const [, signer = '', signature = '', json] = /^S1([0-9a-f]{64})([0-9a-f]{128})(\{.*)$/s.exec(text) ?? [];
+  try {
+    return json === undefined
+      ? undefined
+      : { text, signer, signature, body: JSON.parse(json) as SignedStatement['body'] };
+  } catch {
+    return undefined;
+  }
+}
+
+export function verifyStatement(
+  { curves }: Ciphers,
+  scope: string,
+  text: unknown,
+): SignedStatement | undefined {
+  const statement = parseStatement(text);
+  if (statement === undefined) return undefined;
+  const key = fromHex(statement.signer);
+  const digest = digestOf(scope, statement.text.slice(statement.text.indexOf('{')));
+  return !isWeakKey(key) && curves.verify(key, digest, fromHex(statement.signature)) ? statement : undefined;
+}
+
+/** The statements in a space's catalogue. */
+export class Statements {
+  readonly #admins: Admins;
+  readonly #verified = new Map<Value, SignedStatement | undefined>();
+
+  constructor(admins: Admins) {
+    this.#admins = admins;
+  }
+
+  get count(): number {
+    return this.#admins.catalogue.root.gSet(statementsSet).size;
+  }
+
+  /** Those whose body begins with these fields, also by devices that may no longer write. Only they are verified. */
+  find(start: { readonly type: string; readonly [field: string]: string }): SignedStatement[] {
+    const { ciphers, spaceId } = this.#admins.context;
+    const json = JSON.stringify(start).slice(0, -1);
+    return this.#admins.catalogue.root
+      .gSet(statementsSet)
+      .values()
+      .flatMap(text => {
+        if (typeof text !== 'string' || !text.startsWith(json, text.indexOf('{'))) return [];
+        if (!this.#verified.has(text)) this.#verified.set(text, verifyStatement(ciphers, spaceId, text));
+        return this.#verified.get(text) ?? [];
+      });
+  }
+
+  sign(body: object): Promise<string> {
+    const { platform, spaceId } = this.#admins.context;
+    return signStatement(platform.device, spaceId, body);
+  }
+
+  add(text: string): void {
+    const { catalogue, catalogueId, context } = this.#admins;
+    if (!context.driver.isClosed && !catalogue.root.gSet(statementsSet).has(text))
+      context.driver.transact(catalogueId, ({ root }) => root.gSet(statementsSet).add(text));
+  }
+}

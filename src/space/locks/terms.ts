@@ -1,0 +1,108 @@
+/**
+ * What the signer of a lock decides beside its list (LOCK35, LOCK36). Released versions must still read the lock,
+ * so this is a separate statement, which names the lock by the hash of its key.
+ */
+import { toHex, utf8 } from '../../base/bytes.ts';
+import type { BatchId } from '../../base/ids.ts';
+import { lockRecordsMax } from '../../base/limits.ts';
+import { idsOf, upTo } from '../../sync/locks/access.ts';
+import type { Evidence, Lock, LockRecord } from '../../sync/locks/records.ts';
+import type { AccessContext } from './admins.ts';
+import { type DeviceKind, readKind } from './device-kind.ts';
+import {
+  type SignedStatement,
+  type Statements,
+  parseStatement,
+  stringsIn,
+  verifyStatement,
+} from './statements.ts';
+
+export interface Terms {
+  /** The ids of the recovery codes that stay. */
+  readonly codes: readonly string[];
+  /** The ids of the statements about persons that stay, although a signer is removed. */
+  readonly persons: readonly string[];
+  readonly lost: readonly string[];
+  /** The devices that are the signer's person's, among `lost`. */
+  readonly own: readonly string[];
+  /** The grants that make the signer an admin, as in the catalogue. A new root cannot carry them itself. */
+  readonly grants: string;
+  /** Of the signer. */
+  readonly kind: DeviceKind;
+  /** Earlier mailboxes are emptied without waiting for the new one (MAIL20). */
+  readonly withdraws: boolean;
+}
+
+export const isTermsOf = (lock: Lock, { signer, body }: SignedStatement): boolean =>
+  signer === lock.signer && body.type === 'terms' && body.lock === toHex(lock.keyHash);
+
+export const readTerms = ({ body }: SignedStatement): Terms => ({
+  codes: stringsIn(body.codes),
+  persons: stringsIn(body.persons),
+  lost: stringsIn(body.lost),
+  own: stringsIn(body.own),
+  grants: typeof body.grants === 'string' ? body.grants : '',
+  kind: readKind(body.kind),
+  withdraws: body.withdraws === true,
+});
+
+/** The terms that a device knows: from its log, and from wherever it hears of locks. */
+export class KnownTerms {
+  readonly #context: AccessContext;
+  readonly #statements: Statements;
+  readonly #known = new Map<BatchId, SignedStatement>();
+
+  constructor(context: AccessContext, statements: Statements) {
+    this.#context = context;
+    this.#statements = statements;
+  }
+
+  /** Takes untrusted bytes. False unless they have new terms of one of `locks`. */
+  hear(items: readonly Uint8Array[], locks: readonly Lock[]): boolean {
+    const { ciphers, spaceId } = this.#context;
+    const { size } = this.#known;
+    for (const statement of items.flatMap(item => parseStatement(new TextDecoder().decode(item)) ?? [])) {
+      const lock = locks.find(one => !this.#known.has(one.batch.id) && isTermsOf(one, statement));
+      if (lock && verifyStatement(ciphers, spaceId, statement.text))
+        this.#known.set(lock.batch.id, statement);
+    }
+    const isNews = this.#known.size > size;
+    for (const id of this.#known.keys()) if (this.#known.size > lockRecordsMax) this.#known.delete(id);
+    return isNews;
+  }
+
+  of(lock: Lock): Terms | undefined {
+    const statement = this.#statementOf(lock);
+    return statement && readTerms(statement);
+  }
+
+  /** One for each lock in force. */
+  get inForce(): (Terms | undefined)[] {
+    return this.#context.driver.replica.gate?.access.locks.map(lock => this.of(lock)) ?? [];
+  }
+
+  /** A lock of a released version has no terms, and takes nothing from a person. */
+  get keptPersons(): ReadonlySet<string> {
+    const under = idsOf(this.#context.driver.replica.gate?.access.locks ?? []);
+    return new Set(upTo(this.#context.line(), under).flatMap(lock => this.of(lock)?.persons ?? []));
+  }
+
+  /** The terms of the first locks among `records`, to be passed on after them. */
+  evidenceFor(records: readonly LockRecord[]): Evidence[] {
+    return records.flatMap(record => {
+      const statement =
+        record.type === 'lock' && record.before.length === 0 ? this.#statementOf(record) : undefined;
+      return statement === undefined
+        ? []
+        : { batch: { id: statement.signature, bytes: utf8(statement.text) } };
+    });
+  }
+
+  #statementOf(lock: Lock): SignedStatement | undefined {
+    const statement =
+      this.#known.get(lock.batch.id) ??
+      this.#statements.find({ type: 'terms', lock: toHex(lock.keyHash) }).find(one => isTermsOf(lock, one));
+    if (statement !== undefined) this.#known.set(lock.batch.id, statement);
+    return statement;
+  }
+}

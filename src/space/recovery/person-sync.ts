@@ -1,0 +1,236 @@
+/**
+ * Carries a person's record between their devices, and applies it to a space (LOCK32, LOCK33). A copy is sealed to one
+ * device, so there is no shared key that a thief could keep. It travels through that device's inbox on the server and,
+ * since a server need not have mailboxes, through the spaces that both devices have.
+ */
+import { fromHex, toBase64Url, toHex, utf8 } from '../../base/bytes.ts';
+import { catalogueIdOf, firstPageIdOf } from '../../base/ids.ts';
+import type { Value } from '../../crdt/value.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { bytesIn } from '../../sync/locks/keyring.ts';
+import type { PublicKey } from '../../sync/locks/records.ts';
+import { ownKind } from '../locks/device-kind.ts';
+import { deviceOf } from '../locks/lock-state.ts';
+import type { SpaceLocks } from '../locks/space-locks.ts';
+import { signStatement, verifyStatement } from '../locks/statements.ts';
+import type { Service } from '../runtime/service.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { personScope } from './anchor.ts';
+import { despiteLocks, putOf, readBoxes, tokenOf, visitOf } from './boxes.ts';
+import { codeIdOf, isKey, isSealingKey } from './code.ts';
+import type { RecordedCode } from './person-record.ts';
+import type { Person } from './person.ts';
+import { fieldsOf, personsIn } from './same-person.ts';
+import { openBox, sealBox } from './sealed-box.ts';
+
+/** In the catalogue, by `recipient/sender`: a digest of the record, and the sealed copy. */
+const copiesMap = 'personRecords';
+const checkEveryMs = 1000;
+
+async function sealRecord({ tools, device, record }: Person, sealingKey: string): Promise<Uint8Array> {
+  const copy = await signStatement(device, personScope, {
+    type: 'copy',
+    statements: record.statements.map(({ text }) => text),
+  });
+  return sealBox(tools, fromHex(sealingKey), { copy });
+}
+
+async function takeCopy(person: Person, box: Uint8Array): Promise<void> {
+  const copy = verifyStatement(
+    person.tools,
+    personScope,
+    (await openBox(person.tools, person.device, box)).copy,
+  );
+  if (copy?.body.type === 'copy' && person.record.isTrusted(copy.signer))
+    await person.merge(copy.body.statements);
+}
+
+/** Reads this device's inbox. A server that does not answer is skipped. */
+export async function fetchRecord(person: Person, signal: AbortSignal): Promise<void> {
+  const { tools, record } = person;
+  const inbox = record.of('device', person.key)[0]?.body.inbox;
+  if (!isKey(inbox) || record.devices.every(({ isLost }) => isLost)) return;
+  for (const server of tools.servers.urls)
+    await readBoxes(
+      request => tools.request(server, request, signal),
+      tokenOf(inbox),
+      new Set(),
+      box => takeCopy(person, box),
+    );
+}
+
+/** Leaves the record in the other devices' inboxes. False if that is worth another try. */
+export async function sendRecord(person: Person, signal: AbortSignal): Promise<boolean> {
+  const { tools, device, record } = person;
+  let isSent = true;
+  for (const { inbox, isLost } of record.devices) {
+    if (inbox === undefined || isLost) continue;
+    const token = tokenOf(inbox.secret);
+    const secret = tools.crypto.hashParts('peerloom/inbox-upload', [
+      await device.agree(fromHex(inbox.sealingKey)),
+      device.deviceKey,
+    ]);
+    const owner = toHex(tools.curves.signingKeyOf(secret));
+    for (const server of tools.servers.urls) {
+      let reply = await tools.request(server, visitOf(token), signal);
+      if (reply.type === 'parts') {
+        const replaces = reply.parts.flatMap(part => (part.owner === owner ? part.id : []));
+        const put = putOf(tools, secret, {
+          token,
+          replaces,
+          bytes: await sealRecord(person, inbox.sealingKey),
+        });
+        reply = await tools.request(server, despiteLocks(put, reply.parts), signal);
+      }
+      isSent &&= reply.type !== 'refused' || reply.reason === 'not-offered';
+    }
+  }
+  return isSent;
+}
+
+/** Keeps one open space and the record in step. */
+export class PersonService implements Service {
+  readonly #runtime: SpaceRuntime;
+  readonly #person: Person;
+  readonly #taken = new Set<Value>();
+  #inputs: readonly unknown[] = [];
+  #checkedMs = 0;
+  #running: Promise<unknown> = Promise.resolve();
+
+  constructor(runtime: SpaceRuntime, person: Person) {
+    this.#runtime = runtime;
+    this.#person = person;
+    runtime.use(this);
+  }
+
+  tick(): void {
+    const { platform, locks, replica } = this.#runtime;
+    const nowMs = platform.clock.monotonicMs();
+    if (nowMs - this.#checkedMs < checkEveryMs) return;
+    this.#checkedMs = nowMs;
+    const copies = locks.loaded?.admins.catalogue.map(copiesMap);
+    const digests = copies?.keys().map(key => fieldsOf(copies.get(key))[0]);
+    const inputs = [
+      replica,
+      this.#person.record,
+      locks.state,
+      locks.loaded?.statements.count,
+      JSON.stringify(digests),
+      isBlank(this.#runtime),
+    ];
+    if (inputs.every((input, at) => input === this.#inputs[at])) return;
+    this.#inputs = inputs;
+    this.apply().catch(() => (this.#inputs = []));
+  }
+
+  apply(): Promise<void> {
+    const applied = this.#running.then(() => this.#apply());
+    this.#running = applied.catch(() => undefined);
+    return applied;
+  }
+
+  async #apply(): Promise<void> {
+    const person = this.#person;
+    const { spaceId, platform } = this.#runtime;
+    const locks = await this.#runtime.locks.load();
+    const { admins, codes, statements } = locks;
+    // The start page's empty space would show in every later recovery.
+    if (this.#runtime.replica.isReader || isBlank(this.#runtime)) return;
+    await person.addDevices(this.#partners(locks));
+    const copies = admins.catalogue.map(copiesMap);
+    for (const { key, isLost } of person.record.devices) {
+      const [, box] = fieldsOf(copies.get(`${person.key}/${key}`));
+      if (isLost || typeof box !== 'string' || this.#taken.has(box)) continue;
+      await takeCopy(person, bytesIn(box));
+      this.#taken.add(box);
+    }
+    await person.noteSpaces([spaceId]);
+    if (!statements.find({ type: 'device' }).some(({ signer }) => signer === person.key))
+      statements.add(
+        await statements.sign({
+          type: 'device',
+          kind: ownKind(platform),
+          sealingKey: toHex(platform.device.sealingKey),
+        }),
+      );
+
+    const { record, withheld } = person;
+    const { current } = record;
+    const counts = ({ key }: RecordedCode): boolean =>
+      codes.all().some(one => codeIdOf(one.key) === codeIdOf(key));
+    const wanted =
+      current && (!withheld.includes(spaceId) || counts(current))
+        ? record.heldBy(person.key, current)
+        : undefined;
+    const replaced = record.codes.slice(current ? 1 : 0).filter(counts);
+    await codes.register(
+      wanted,
+      replaced.flatMap(code => record.heldBy(person.key, code) ?? []),
+    );
+    await this.#leaveCopies(locks);
+  }
+
+  /** The devices that this space shows to be the person's, beyond doubt. */
+  #partners(locks: SpaceLocks): PublicKey[] {
+    const { record, key: self } = this.#person;
+    const { current } = record;
+    const unknown = locks.codes
+      .registered()
+      .filter(
+        ({ key, device }) =>
+          !record.isTrusted(device) && record.codes.some(one => codeIdOf(one.key) === codeIdOf(key)),
+      );
+    const isPaired = (device: PublicKey): boolean =>
+      personsIn(locks).persons.pairedWith(deviceOf(self)).includes(deviceOf(device));
+    return (
+      unknown
+        // Anybody can register a code of version 1, but version 1.0 gave it only to the devices that it paired.
+        .filter(
+          ({ key, device, anchor }) =>
+            locks.codes.mayWrite(device) &&
+            (anchor
+              ? anchor.isDirect && key.signingKey === current?.key.signingKey && !locks.codes.isEnded(key)
+              : isPaired(device)),
+        )
+        .map(({ device }) => device)
+    );
+  }
+
+  async #leaveCopies({ admins, statements, codes }: SpaceLocks): Promise<void> {
+    const person = this.#person;
+    const { record } = person;
+    const { driver } = this.#runtime;
+    // Joining one space must not lengthen the log of every other.
+    const texts = record.statements.flatMap(({ body, text }) => (body.type === 'spaces' ? [] : text));
+    const digest = toHex(nobleCrypto.sha256(utf8(texts.sort().join())).subarray(0, 8));
+    for (const { signer, body } of statements.find({ type: 'device' })) {
+      if (
+        signer === person.key ||
+        !record.isTrusted(signer) ||
+        !codes.mayWrite(signer) ||
+        !isSealingKey(body.sealingKey)
+      )
+        continue;
+      const name = `${signer}/${person.key}`;
+      // The recipient's own copy shows what it has.
+      if (
+        [name, `${person.key}/${signer}`].some(
+          one => fieldsOf(admins.catalogue.map(copiesMap).get(one))[0] === digest,
+        )
+      )
+        continue;
+      const box = toBase64Url(await sealRecord(person, body.sealingKey));
+      if (!driver.isClosed)
+        driver.transact(admins.catalogueId, document => document.map(copiesMap).set(name, [digest, box]));
+    }
+  }
+}
+
+/** Nothing is written or named in it, and nobody else is known to have it. */
+export function isBlank({ replica, spaceId }: SpaceRuntime): boolean {
+  const { root } = replica.document(catalogueIdOf(nobleCrypto, spaceId));
+  if (['name', 'documents', 'mailbox'].some(key => root.has(key))) return false;
+  return (
+    replica.text(firstPageIdOf(nobleCrypto, spaceId)).length === 0 && replica.status().devices.length === 0
+  );
+}

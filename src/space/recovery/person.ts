@@ -1,0 +1,206 @@
+/** This device's copy of its person's record, and the changes that it signs (LOCK32, LOCK33). */
+import { toHex } from '../../base/bytes.ts';
+import type { SpaceId } from '../../base/ids.ts';
+import type { PublicKey } from '../../sync/locks/records.ts';
+import { type DeviceKind, ownKind } from '../locks/device-kind.ts';
+import { parseStatement, signStatement, stringsIn, verifyStatement } from '../locks/statements.ts';
+import type { Platform, Device } from '../runtime/platform.ts';
+import { personScope, signMine } from './anchor.ts';
+import { type RecoveryCode, codeIdOf } from './code.ts';
+import type { Registration } from './codes.ts';
+import { PersonRecord, type RecordedCode, shortIdOf } from './person-record.ts';
+import type { Rendezvous } from './recover.ts';
+
+/** One text, which all tabs of the device share. */
+export interface PersonStore {
+  read(): string | undefined;
+  write(text: string): void;
+}
+
+interface Stored {
+  readonly version: 1;
+  readonly statements: readonly string[];
+  /** The spaces that this device had when another one chose the current code. */
+  readonly withheld: readonly string[];
+}
+
+export class Person {
+  readonly tools: Rendezvous;
+  readonly device: Device;
+  readonly key: PublicKey;
+  readonly #kind: DeviceKind;
+  readonly #store: PersonStore;
+  #read:
+    | {
+        readonly text: string | undefined;
+        readonly record: PersonRecord;
+        readonly withheld: readonly string[];
+      }
+    | undefined;
+
+  constructor(tools: Rendezvous, platform: Platform, store: PersonStore) {
+    this.tools = tools;
+    this.device = platform.device;
+    this.key = toHex(platform.device.deviceKey);
+    this.#kind = ownKind(platform);
+    this.#store = store;
+  }
+
+  get #stored() {
+    const text = this.#store.read();
+    if (this.#read !== undefined && this.#read.text === text) return this.#read;
+    const { statements, withheld } = parseStored(text);
+    const record = new PersonRecord(
+      this.key,
+      statements.flatMap(one => parseStatement(one) ?? []),
+    );
+    return (this.#read = { text, record, withheld });
+  }
+
+  /** The same object until it changes. */
+  get record(): PersonRecord {
+    return this.#stored.record;
+  }
+
+  /** The spaces that get the current code only after `confirmCode`, unless it counts there already. */
+  get withheld(): readonly string[] {
+    return this.#stored.withheld;
+  }
+
+  /** The person has compared the current code's fingerprint with their printout. */
+  confirmCode(): void {
+    this.#write(this.record, []);
+  }
+
+  #write({ statements }: PersonRecord, withheld: readonly string[]): void {
+    const text = JSON.stringify({
+      version: 1,
+      statements: statements.map(one => one.text),
+      withheld,
+    } satisfies Stored);
+    if (text !== this.#store.read()) this.#store.write(text);
+  }
+
+  /** Does not wait between reading and writing, since other tabs write too. */
+  #add(texts: readonly string[]): void {
+    const before = this.record;
+    const record = before.with(texts.flatMap(text => parseStatement(text) ?? []));
+    const { current } = record;
+    const isSame = (current && codeIdOf(current.key)) === (before.current && codeIdOf(before.current.key));
+    const withheld = isSame ? this.withheld : record.spacesOf(this.key);
+    this.#write(record, current === undefined || current.by === this.key ? [] : withheld);
+  }
+
+  async #say(bodies: readonly object[], signed: readonly string[] = []): Promise<void> {
+    const own = {
+      type: 'device',
+      kind: this.#kind,
+      sealingKey: toHex(this.device.sealingKey),
+      inbox: toHex(this.tools.randomBytes(32)),
+    };
+    const all = this.record.of('device', this.key).length === 0 ? [own, ...bodies] : bodies;
+    this.#add([
+      ...(await Promise.all(all.map(body => signStatement(this.device, personScope, body)))),
+      ...signed,
+    ]);
+  }
+
+  /** Takes statements from another device of the person. */
+  async merge(texts: unknown): Promise<void> {
+    const known = new Set(this.record.statements.map(({ text }) => text));
+    this.#add(
+      stringsIn(texts).filter(text => !known.has(text) && verifyStatement(this.tools, personScope, text)),
+    );
+    await this.#extendChains();
+  }
+
+  /** A device needs a chain to register a code, and to end it. */
+  async #extendChains(): Promise<void> {
+    const { record } = this;
+    const links = record.codes
+      .filter(code => record.heldBy(this.key, code))
+      .flatMap(code =>
+        record.devices
+          .filter(({ key, isLost }) => !isLost && !record.heldBy(key, code))
+          .map(({ key }) => signMine(this.device, code.key, key)),
+      );
+    this.#add(await Promise.all(links));
+  }
+
+  async noteSpaces(spaceIds: readonly SpaceId[]): Promise<void> {
+    const known = this.record.spacesOf(this.key);
+    if (spaceIds.some(id => !known.includes(id)))
+      await this.#say([
+        {
+          type: 'spaces',
+          ids: [...new Set([...known, ...spaceIds])],
+          number: this.record.nextNumber('spaces', this.key),
+        },
+      ]);
+  }
+
+  /** Makes this the current code, or leaves the person without one. */
+  async choose(
+    code: Pick<RecordedCode, 'key' | 'version'> | undefined,
+    signed: readonly string[] = [],
+  ): Promise<void> {
+    await this.#say(
+      [{ type: 'code', key: code?.key, version: code?.version, number: this.record.nextNumber('code') }],
+      signed,
+    );
+  }
+
+  /** For a code that was just made, or entered. Only now can it sign. */
+  async adopt(code: RecoveryCode): Promise<void> {
+    const devices = [this.key, ...this.record.devices.flatMap(({ key, isLost }) => (isLost ? [] : key))];
+    await this.choose(
+      code,
+      code.version === 1 ? [] : await Promise.all(devices.map(key => signMine(code, code.key, key))),
+    );
+  }
+
+  /** `earlier`: the code's registrations in a space that it has brought back. Only those of version 2 prove anything. */
+  async recovered(code: RecoveryCode, earlier: readonly Registration[]): Promise<void> {
+    if (!this.record.codes.some(({ key }) => codeIdOf(key) === codeIdOf(code.key))) await this.adopt(code);
+    await this.addDevices(earlier.flatMap(({ device, anchor }) => (anchor ? device : [])));
+  }
+
+  /** A device that was reported as lost stays so. */
+  async addDevices(keys: readonly PublicKey[]): Promise<void> {
+    const { record } = this;
+    const added = keys.filter(key => !record.isTrusted(key) && record.lossesOf(key).length === 0);
+    if (added.length > 0) await this.#say(added.map(device => ({ type: 'add', device })));
+  }
+
+  /** Both devices call this once their people have confirmed the number. Returns what the other needs at once. */
+  async pairWith(device: PublicKey): Promise<string[]> {
+    const losses = this.record.lossesOf(device).map(shortIdOf);
+    await this.#say([...(losses.length > 0 ? [{ type: 'found', losses }] : []), { type: 'add', device }]);
+    await this.#extendChains();
+    const { record } = this;
+    const { current, choices } = record;
+    const own = [...record.of('device', this.key), ...record.of('add'), ...choices.slice(0, 1)];
+    return [...own.map(({ text }) => text), ...((current && record.heldBy(device, current)?.chain) ?? [])];
+  }
+
+  /** From now on they get no copy of the record, and nothing new that they sign counts (LOCK40). */
+  async lose(keys: readonly PublicKey[]): Promise<void> {
+    const { record } = this;
+    const keptOf = (device: PublicKey): string[] =>
+      record.statements.filter(({ signer }) => signer === device).map(shortIdOf);
+    await this.#say(
+      keys
+        .filter(key => record.lossesOf(key).length === 0)
+        .map(device => ({ type: 'lost', device, keeps: keptOf(device), number: record.nextNumber('lost') })),
+    );
+  }
+}
+
+function parseStored(text = '{}'): Omit<Stored, 'version'> {
+  try {
+    const { statements, withheld } = JSON.parse(text) as Record<string, unknown>;
+    return { statements: stringsIn(statements), withheld: stringsIn(withheld) };
+  } catch {
+    return { statements: [], withheld: [] };
+  }
+}

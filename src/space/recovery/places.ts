@@ -1,0 +1,132 @@
+/** Keeps the pointers of a space's recovery codes where an empty device finds them: on the server, and in their rooms (LOCK31). */
+import { fromHex } from '../../base/bytes.ts';
+import { spaceKeysOf } from '../../base/space-keys.ts';
+import { mailboxKeysOf } from '../../mailbox/keys.ts';
+import { decodeRequest, partIdOf } from '../../mailbox/messages.ts';
+import { failureOf, putBytes } from '../../mailbox/parts.ts';
+import type { MailboxFailure, MailboxPorts } from '../../mailbox/ports.ts';
+import { bytesIn } from '../../sync/locks/keyring.ts';
+import type { AccessContext } from '../locks/admins.ts';
+import type { EnterOldRoom } from '../locks/old-rooms.ts';
+import { run } from '../mailbox/ports.ts';
+import type { Anchor } from './anchor.ts';
+import { despiteLocks, visitOf } from './boxes.ts';
+import type { RecoveryKey } from './code.ts';
+import type { Codes, Registration } from './codes.ts';
+
+/** One socket visits the codes' rooms in turn. */
+const visitMs = 10_000;
+/** A place expires like any mailbox, so a device that stays open visits it this often. */
+const refreshMs = 3_600_000;
+
+/** The note with which a recovering device asks in its code's room. */
+export const pointerWanted = '?';
+
+type Context = AccessContext & { readonly enterOldRoom: EnterOldRoom };
+
+export type Reach = 'server' | 'members' | 'nowhere';
+
+export class Places {
+  /** For how long the host keeps a mailbox that nobody visits. The default is that of released hosts, which do not say. */
+  keptDays = 60;
+  readonly #context: Context;
+  readonly #codes: Codes;
+  /** By pointer: when the server last had it, by the wall clock, which runs on while a laptop sleeps. */
+  readonly #depositedMs = new Map<string, number>();
+  #isInDoubt = false;
+  #turn = -1;
+  #visit: { readonly pointer: string; readonly room: ReturnType<EnterOldRoom> } | undefined;
+
+  constructor(context: Context, codes: Codes) {
+    this.#context = context;
+    this.#codes = codes;
+  }
+
+  get #pointers(): [string, Registration][] {
+    return this.#codes.isActive ? [...this.#codes.pointers()] : [];
+  }
+
+  /** Where the code finds the way to this space now. */
+  reachOf({ signingKey }: RecoveryKey): Reach {
+    const [pointer] = this.#pointers.find(([, { key }]) => key.signingKey === signingKey) ?? [];
+    return pointer === undefined ? 'nowhere' : this.#depositedMs.has(pointer) ? 'server' : 'members';
+  }
+
+  /** When the code's place expires, unless a member opens the space before. Undefined if the server lacks the pointer. */
+  expiryMsOf(key: RecoveryKey): number | undefined {
+    const depositedMs = this.#depositedMs.get(this.#codes.pointerOf(key) ?? '');
+    return depositedMs && depositedMs + this.keptDays * 24 * 3_600_000;
+  }
+
+  /** The host may have lost its folder, so the next deposit checks every place. */
+  doubt(): void {
+    this.#isInDoubt = true;
+  }
+
+  /** `ready`: the pointers whose links work. Returns a failure that is worth another try; a full place is none. */
+  async deposit(ports: MailboxPorts, ready: ReadonlySet<string>): Promise<MailboxFailure | undefined> {
+    const wallMs = this.#context.platform.clock.wallMs();
+    for (const [pointer, { key, anchor }] of this.#pointers) {
+      const isFresh = Math.abs(wallMs - (this.#depositedMs.get(pointer) ?? 0)) < refreshMs;
+      if (!ready.has(pointer) || (isFresh && !this.#isInDoubt)) continue;
+      const failure =
+        (await putPointer(ports, key, bytesIn(pointer))) ?? (anchor && (await putListing(ports, anchor)));
+      if (failure === undefined) this.#depositedMs.set(pointer, wallMs);
+      else this.#depositedMs.delete(pointer);
+      if (failure === 'unreachable' || failure === 'rate' || failure === 'disk') return failure;
+    }
+    this.#isInDoubt = false;
+    return undefined;
+  }
+
+  tick(): void {
+    const { driver, enterOldRoom, platform, ciphers } = this.#context;
+    const turn = Math.floor(platform.clock.monotonicMs() / visitMs);
+    if (!driver.replica.isOnline) this.close();
+    if ((turn === this.#turn && this.#visit !== undefined) || !driver.replica.isOnline) return;
+    this.#turn = turn;
+    const all = this.#pointers;
+    const [pointer, registration] = all[turn % all.length] ?? [];
+    if (pointer === this.#visit?.pointer) return;
+    this.close();
+    if (pointer === undefined || registration === undefined) return;
+    const keys = spaceKeysOf(ciphers.crypto, fromHex(registration.anchor?.room ?? registration.key.place));
+    const room: ReturnType<EnterOldRoom> = enterOldRoom(keys, platform.network.servers, {
+      // Other members come here too. Version 1.0 does not ask, so its codes' pointers go to everybody.
+      present: session => registration.anchor ?? room.send(session, pointer),
+      note: (from, text) => text === pointerWanted && room.send(from, pointer),
+    });
+    room.setOnline(true);
+    this.#visit = { pointer, room };
+  }
+
+  close(): void {
+    this.#visit?.room.close();
+    this.#visit = undefined;
+  }
+}
+
+async function putPointer(
+  ports: MailboxPorts,
+  { place }: RecoveryKey,
+  box: Uint8Array,
+): Promise<MailboxFailure | undefined> {
+  const keys = mailboxKeysOf(ports.crypto, fromHex(place));
+  const reply = await ports.request(visitOf(keys.token));
+  if (reply.type !== 'parts') return failureOf(reply);
+  if (reply.parts.some(({ id, owner }) => id === partIdOf(ports.crypto, owner, box))) return undefined;
+  // As a lock part it has reserved room, replaces this device's earlier one, and no other part can block it.
+  const put = await run(putBytes(ports, keys, box, { isLock: true, replaces: [], seenLocks: [] }));
+  return typeof put === 'string' ? put : undefined;
+}
+
+async function putListing(ports: MailboxPorts, { listing }: Anchor): Promise<MailboxFailure | undefined> {
+  const request = decodeRequest(bytesIn(listing));
+  if (!request.ok || request.value.type !== 'put') return 'malformed';
+  const put = request.value;
+  const listed = await ports.request(visitOf(put.token));
+  if (listed.type !== 'parts') return failureOf(listed);
+  if (listed.parts.some(({ id }) => id === partIdOf(ports.crypto, put.owner, put.bytes))) return undefined;
+  const reply = await ports.request(despiteLocks(put, listed.parts));
+  return reply.type === 'stored' ? undefined : failureOf(reply);
+}

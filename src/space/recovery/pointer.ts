@@ -1,0 +1,117 @@
+/** A pointer is an editing link that is sealed to a recovery code. In version 2 it proves where it leads (LOCK34). */
+
+import { type SpaceId, firstPageIdOf } from '../../base/ids.ts';
+import { olderKeysMax } from '../../base/limits.ts';
+import { decodeLinkFragment } from '../../base/space-keys.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import {
+  type LockChain,
+  adminsIn,
+  authorityOf,
+  generationUnder,
+  rootOf,
+  upTo,
+} from '../../sync/locks/access.ts';
+import { bytesIn } from '../../sync/locks/keyring.ts';
+import { type Ciphers, isKeyOf, rootIn } from '../../sync/locks/lock-keys.ts';
+import { isSigned, type Lock, decodeRecord } from '../../sync/locks/records.ts';
+import type { Admins } from '../locks/admins.ts';
+import { deviceOf } from '../locks/lock-state.ts';
+import { spaceIdOf } from '../locks/opening.ts';
+import { stringsIn, verifyStatement } from '../locks/statements.ts';
+import { type Anchor, readAnchor } from './anchor.ts';
+import { type RecoveryCode, codeIdOf } from './code.ts';
+import { type Sealing, openBox } from './sealed-box.ts';
+
+export interface Pointer {
+  readonly spaceId: SpaceId;
+  /** What follows the `#` of an editing link. */
+  readonly link: string;
+  /** How many keys the space had before that link's. In version 1 this is only a claim. */
+  readonly generation: number;
+  /** What the space was called. It may be empty. */
+  readonly name: string;
+  /** Only in version 2. */
+  readonly anchor?: Anchor;
+  /** Only in version 2, in a space with a lock: the first lock of the link's root. */
+  readonly first?: Lock | undefined;
+}
+
+/** From the root to `lock`: each lists the admin behind the next. The whole line would not fit into a part. */
+export function proofOf(line: LockChain, lock: Lock): Lock[] {
+  const earlier = upTo(line, lock.before).find(one => adminsIn(one).includes(authorityOf(lock)));
+  return earlier === undefined ? [lock] : [...proofOf(line, earlier), lock];
+}
+
+/** Under one root an admin stays one (LOCK26). A lock of an earlier root has fewer keys before it, so it cannot be spliced in. */
+function isProof({ crypto, curves }: Ciphers, locks: readonly Lock[], secret: Uint8Array): boolean {
+  const last = locks.at(-1);
+  const follows = (lock: Lock, earlier: Lock | undefined): boolean =>
+    earlier === undefined
+      ? lock.before.length === 0 && rootOf(lock) === rootIn(secret)
+      : adminsIn(earlier).includes(authorityOf(lock)) &&
+        lock.older.length >= Math.min(olderKeysMax, earlier.older.length + 1);
+  return (
+    last !== undefined &&
+    isKeyOf(crypto, last, secret) &&
+    locks.every((lock, at) => follows(lock, locks[at - 1]) && isSigned(curves, lock))
+  );
+}
+
+/** Undefined unless it is for this code, and its proof holds. */
+export async function openPointer(
+  tools: Sealing,
+  code: RecoveryCode,
+  box: Uint8Array,
+): Promise<Pointer | undefined> {
+  const fields = await openBox(tools, code, box);
+  const { version, link, generation } = fields;
+  if (version !== code.version || typeof link !== 'string') return undefined;
+  const read = decodeLinkFragment(link);
+  if (!read.ok) return undefined;
+  const spaceId = spaceIdOf(read);
+  const name = typeof fields.name === 'string' ? fields.name.slice(0, nameUnitsMax) : '';
+  if (version === 1) return typeof generation === 'number' ? { spaceId, link, generation, name } : undefined;
+
+  const statement = verifyStatement(tools, spaceId, fields.anchor);
+  const anchor = statement && readAnchor(tools, statement);
+  if (anchor === undefined || codeIdOf(anchor.key) !== codeIdOf(code.key)) return undefined;
+  // Without a lock, the secret determines the space's id.
+  if (read.locked === undefined) return { spaceId, link, name, anchor, generation: 0 };
+  const locks = stringsIn(fields.locks)
+    .map(text => decodeRecord(tools.crypto, spaceId, bytesIn(text)))
+    .filter(record => record?.type === 'lock');
+  if (!isProof(tools, locks, read.secret) || read.locked.seed === undefined) return undefined;
+  if ((read.locked.generation ?? 0) !== generationUnder(locks.slice(-1))) return undefined;
+  return { spaceId, link, name, anchor, first: locks[0], generation: locks.at(-1)?.older.length ?? 0 };
+}
+
+const depthOf = ({ first }: Pointer): number => first?.older.length ?? 0;
+
+/** Negative if `a` is the later. */
+export const latestFirst = (a: Pointer, b: Pointer): number =>
+  depthOf(b) - depthOf(a) || b.generation - a.generation;
+
+/** Whether the lost device would have followed this root unasked. `all`: the pointers of that space. */
+export function isAnchored(pointer: Pointer, all: readonly Pointer[]): boolean {
+  const { first } = pointer;
+  if (first === undefined) return true;
+  const anchors = all.flatMap(({ anchor }) => anchor ?? []);
+  // The founder of an earlier anchor may have been removed since.
+  const latest = Math.max(...anchors.map(({ depth }) => depth));
+  return anchors.some(
+    ({ root, founder, depth }) =>
+      root === rootOf(first) ||
+      (depth === latest && founder === deviceOf(root === '' ? authorityOf(first) : first.signer)),
+  );
+}
+
+const nameUnitsMax = 80;
+
+/** Its name, or else the first line of its first page. */
+export function spaceNameOf({ catalogue, context: { driver, spaceId } }: Admins): string {
+  const name = catalogue.root.get('name');
+  const page = driver.replica.text(firstPageIdOf(nobleCrypto, spaceId));
+  const line = /[^#\s].*/.exec(page.slice(0, Math.min(page.length, 1000)))?.[0] ?? '';
+  return (typeof name === 'string' && name !== '' ? name : line).slice(0, nameUnitsMax);
+}

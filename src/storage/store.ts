@@ -119,6 +119,8 @@ export interface StoreTransaction {
   /** Batches to remove: one of `packs` holds them. */
   readonly packed?: readonly BatchKey[];
   readonly droppedPacks?: readonly string[];
+  /** What has been removed must also leave the files, where the store controls them (ERASE21). */
+  readonly purges?: boolean;
   readonly durability: 'strict' | 'relaxed';
 }
 

@@ -32,6 +32,7 @@ class WsQuestion extends LitElement {
         flex-basis: 40%;
       }
       .fields .tick input {
+        flex: none;
         min-height: 0;
       }
       ::file-selector-button {

@@ -36,3 +36,13 @@ export function storeDraft(id: string, text: string): void {
     unstored.set(id, text);
   }
 }
+
+/** Those whose id starts with `prefix`. */
+export function removeDrafts(prefix: string): void {
+  try {
+    for (const key of Object.keys(localStorage))
+      if (key.startsWith(keyOf(prefix))) localStorage.removeItem(key);
+  } catch {
+    // Without storage there are none.
+  }
+}

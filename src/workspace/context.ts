@@ -80,7 +80,7 @@ export class WorkspaceContext {
     await this.#persons.read(
       group?.view().founderKey ?? gate?.access.locks[0]?.signer,
       gate?.access.writers,
-      this.runtime.locks.keptPersons,
+      this.space.runtime.locks.keptPersons,
     );
   }
 

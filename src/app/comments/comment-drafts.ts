@@ -28,3 +28,10 @@ export function storedDraft(page: DocumentId | undefined): Draft | undefined {
   const place = draftOf(placeId(page));
   return place === '' || draftOf(commentDraftId(page)) === '' ? undefined : (JSON.parse(place) as Draft);
 }
+
+/** After an erasure. The unsent comment stays. */
+export function forgetDeletedQuote(page: DocumentId, text: () => string): void {
+  const draft = storedDraft(page);
+  if (draft === undefined) storeDraft(placeId(page), '');
+  else if (!text().includes(draft.quote)) storeDraftPlace(page, { ...draft, quote: '' });
+}

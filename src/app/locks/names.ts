@@ -26,3 +26,7 @@ export function namesOf(session: SpaceSession, devices: readonly DeviceId[]): re
     ...(unmet > 0 ? [words.unmetAmong(unmet)] : []),
   ];
 }
+
+/** A person's devices share a name. Settings shows each its own label. */
+export const deviceLabel = (kind: string | undefined, deviceId: DeviceId): string =>
+  `${kind ?? 'device'} ${deviceId.slice(0, 4).toUpperCase()}`;

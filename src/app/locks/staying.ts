@@ -29,9 +29,19 @@ export interface Occasion {
   /** Set if a person goes, and not only a device of theirs. */
   readonly goingName: string | undefined;
   readonly nowMs: number;
+  /** The devices that are their person's only on the word of a lost one. */
+  readonly doubted?: readonly DeviceId[];
 }
 
-export type Reason = 'same-name' | 'late' | 'quiet' | 'their-link' | 'unnamed' | 'no-trace' | 'any-link';
+export type Reason =
+  | 'same-name'
+  | 'late'
+  | 'quiet'
+  | 'their-link'
+  | 'unnamed'
+  | 'no-trace'
+  | 'any-link'
+  | 'lost-pairing';
 
 export interface Proposal {
   /** Undefined: the person has to choose. */
@@ -46,6 +56,7 @@ export function proposalFor(one: Listed, all: readonly Listed[], occasion: Occas
   const { type, going, goingName, nowMs } = occasion;
   const choose = (reason: Reason): Proposal => ({ stays: undefined, reason });
   if (going.includes(one.deviceId)) return { stays: false };
+  if (one.isOurs && occasion.doubted?.includes(one.deviceId) === true) return choose('lost-pairing');
   if (type === 'reading' || one.isOurs) return { stays: true };
   if (goingName !== undefined && folded(one.name) === folded(goingName))
     return { stays: false, reason: 'same-name' };

@@ -109,6 +109,8 @@ export const words = {
     },
     offer:
       'The others are asked whether they go along with you. Those who say no stay behind, and no longer get your changes.',
+    adminOffer:
+      'The others are asked whether they go along with you, and send nothing from then until they answer. Those who say no stay behind.',
     offerCopy: 'An always-on copy can’t be asked: start it with a new link afterwards.',
     offerYes: 'Ask the others to go along',
     unseenGuests:
@@ -136,8 +138,30 @@ export const words = {
       'their-link': 'Came by the link of a device that is being removed.',
       unnamed: 'Nobody has chosen its name, so it could be anyone’s.',
       'no-trace': 'No chosen name, no edits, never met. Tick it if you know it.',
+      'lost-pairing': 'Only the lost device has said that this one is yours.',
       'any-link': 'It came by a link, like anyone who found one.',
     } satisfies Record<Reason, string>,
+    pairing: (fingerprint: string | undefined): string =>
+      fingerprint === undefined
+        ? 'Added as the same person’s by the lost device. Ask its owner whether they know it.'
+        : `Came by the recovery code with the fingerprint ${fingerprint}.`,
+    otherSpaces: 'This covers only this space. For your other spaces, choose “I lost a device” in Settings.',
+    codes: {
+      legend: 'Recovery codes',
+      about:
+        'A code that isn’t ticked stops working in this space. A thief can make a code too, so keep one only if its owner finds this fingerprint on their printout.',
+      keep: (name = 'someone'): string => `Keep ${name}’s recovery code`,
+      fingerprint: (fingerprint: string): string => `Fingerprint ${fingerprint}`,
+      reasons: {
+        'last-device': 'Only a device that is being removed has it. With it, its owner can come back.',
+        kept: 'It was kept when its last device was removed.',
+        ended: 'A device that is being removed has ended it. Tick it to undo that.',
+      },
+    },
+    atOnce: [
+      'Empty the old mailbox at once',
+      'Otherwise earlier links open what was there until the new mailbox has it all, so that a lost device can’t lose the space.',
+    ],
     keep: 'Stays',
     leave: 'Remove',
     keepOpen: (count: number): string => `I know ${count === 2 ? 'both' : `all ${String(count)}`}: they stay`,
@@ -221,6 +245,42 @@ export const words = {
     offer: (name: string, count: number): string =>
       `${name} goes on with ${count === 1 ? 'one device' : `these ${devicesOf(count)}`}.`,
     goAlong: 'Go along?',
+    /** `owner`: undefined if it was their own. */
+    lost: (name: string, kind: string, owner: string | undefined): string =>
+      `${name} says that ${owner === undefined ? 'their' : `${owner}’s`} ${kind} was lost.`,
+    lostDevices: (lost: readonly string[], from: string): string =>
+      `Go on without the ${listOf(lost)}? This comes from the ${from}.`,
+    lastMet: (label: string, wallMs: number | undefined): string =>
+      wallMs === undefined ? label : `${label} (last seen ${dayOf(wallMs)})`,
+    alsoWithout: (names: readonly string[]): string => `Also left out: ${names.join(', ')}.`,
+    untilAnswered: (name: string): string =>
+      `Until you answer, what you write stays on this device. It’s signed by an admin’s device, but a thief could have that one, so check with ${name}.`,
+    declined: (name: string, isLoss: boolean): Pair => [
+      `You didn’t go along with ${name}.`,
+      `${isLoss ? 'Whoever has the lost device' : `Those whom ${name} left out`} can read what you write, and ${name} no longer gets it.`,
+    ],
+    acceptLate: 'Go along after all',
+    cannotAccept: (name: string): string =>
+      `Going along now would let a removed device back in. To join ${name}, ask for a new link.`,
+    reported: (label: string, name: string): string =>
+      `The ${label} can read this space until an admin removes it. Check with ${name} that it’s the right one.`,
+    keepReported: 'Keep it',
+    removeReported: 'Remove it…',
+    nowAdmin: [
+      'You’re now an admin of this space.',
+      'You can remove people and lost devices, end links and erase history.',
+    ],
+    copy: [
+      'This copy is from before access last changed.',
+      'If a member has the space, ask them for a new link. If nobody does, go on from this copy.',
+    ],
+    goOnCopy: 'Go on from this copy…',
+    stillOpen: 'Earlier links still open what was in the mailbox, until the new mailbox has everything.',
+    noRoom: [
+      'The server has no room for both the old mailbox and the new one.',
+      'Earlier links still open the old one. Empty it now? Until the new one is filled, the space is then only on its members’ devices.',
+    ],
+    emptyOld: 'Empty the old mailbox',
     without: (names: readonly string[]): string => `Without: ${names.join(', ')}.`,
     caution: (name: string): string =>
       `Anyone here can ask this, under any name, so check with ${name} first. If you go along, that device decides who can remove people, and those left out get no more of your changes.`,
@@ -231,9 +291,14 @@ export const words = {
       `${name ?? 'You'} turned on reading links.`,
       'The link shared so far keeps working.',
     ],
-    changed: (name: string | undefined, out: readonly string[], isHandedOver: boolean): Pair => [
+    changed: (
+      name: string | undefined,
+      out: readonly string[],
+      isHandedOver: boolean,
+      instead?: string,
+    ): Pair => [
       `${name ?? 'You'} changed who has access to this space.`,
-      `${out.length === 0 ? '' : `No longer in it: ${listOf(out)}. `}${isHandedOver ? 'Earlier links have stopped working; make a new link in Share.' : 'The mailbox hasn’t confirmed this yet, so earlier links may still work, and members who are away may not hear of it.'}`,
+      `${out.length === 0 ? '' : `No longer in it: ${listOf(out)}. `}${instead ?? (isHandedOver ? 'Earlier links have stopped working; make a new link in Share.' : 'The mailbox hasn’t confirmed this yet, so earlier links may still work, and members who are away may not hear of it.')}`,
     ],
     leftoversOpen:
       'One exception: an earlier link still opens what absent or removed members had sent to the mailbox, until that is withdrawn or expires.',

@@ -11,6 +11,8 @@ import { namesOf } from './names.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-links.styles.ts';
 
+import { nameOf } from '../../ui/names.ts';
+
 const words = all.links;
 /** A space without a lock has one link, and no record of who used it. */
 const onlyLink: EditingLink = { deviceId: undefined, wallMs: 0, entered: [] };
@@ -48,6 +50,16 @@ export class WsLinks extends LitElement {
         ${(lock === undefined ? [onlyLink] : links).map(link => this.#link(session, link))}
       </ul>
       ${lock === undefined ? nothing : html`<p class="line">${words.reading}</p>`}
+      ${
+        state.declined?.canAccept === true
+          ? html`<p class="renew">
+              ${all.notices.declined(nameOf(state.declined.name), false)[0]}
+              <button type="button" class="button" @click=${() => this.#locks.locks?.answer(true)}>
+                ${all.notices.acceptLate}
+              </button>
+            </p>`
+          : nothing
+      }
       <p class="renew">
         ${words.wrongHands}
         <button type="button" class="button" @click=${() => tell(this, 'lock-asked', { type: 'renew' })}>

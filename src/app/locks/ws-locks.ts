@@ -6,6 +6,7 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import type { DeviceId } from '../../base/ids.ts';
 import type { LeftBehind, LockState, Offer } from '../../space/locks/locks.ts';
+import { dismissReports } from '../../space/locks/removal.ts';
 import { nameOf } from '../../ui/names.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
@@ -13,13 +14,13 @@ import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { lockIcon } from './icons.ts';
 import { keepNews, newsOf, type LockNews } from './lock-news.ts';
-import { namesOf } from './names.ts';
+import { namesOf, deviceLabel, knownName } from './names.ts';
 import { words as all, type Pair } from './words.ts';
 import { styles } from './ws-locks.styles.ts';
 import './ws-new-lock.ts';
 import './ws-unshared.ts';
 import type { LockQuestion, WsNewLock } from './ws-new-lock.ts';
-import { askToMakeAdmin, type AdminQuestion } from './admins.ts';
+import { askToMakeAdmin, type AdminQuestion, isAdmin } from './admins.ts';
 
 const words = all.notices;
 /** A link is mostly confirmed with the first device that is met. */
@@ -37,6 +38,8 @@ export class WsLocks extends LitElement {
   @state() private hasLasted = false;
   /** The time of an offer without this device whose notice was closed. */
   @state() private closedMs: number | undefined;
+  /** For a browser that stores nothing. */
+  @state() private closed: ReadonlySet<string> = new Set();
   @query('ws-new-lock') private dialog!: WsNewLock;
 
   constructor() {
@@ -64,7 +67,8 @@ export class WsLocks extends LitElement {
 
   protected override willUpdate(): void {
     const { session, view } = this;
-    if (session !== undefined && view?.lock?.lock?.erasure !== undefined) forgetUndoOfEarlierLogs(session);
+    if (session !== undefined && view?.lock?.lock?.erasure !== undefined)
+      import('./erased-caches.ts').then(({ forgetErased }) => forgetErased(session), console.warn);
     if (session !== undefined && view?.lock?.isMoving === false)
       this.news = newsOf(session, view.lock, this.news);
   }
@@ -80,6 +84,11 @@ export class WsLocks extends LitElement {
     if (this.waiting) return nothing;
     if (leftBehind?.acceptedBy !== undefined)
       return this.#leftBehind(session, leftBehind, leftBehind.acceptedBy);
+    if (leftOut !== undefined && role === 'writer' && session.group.isRestored && session.met().size === 0)
+      return line(
+        words.copy,
+        this.#button(words.goOnCopy, () => void this.#ask({ type: 'renew' })),
+      );
     if (leftOut !== undefined) {
       const says = role === 'reader' ? words.readerLeftOut : words.leftOut;
       return line(says(nameOf(leftOut.name), leftOut.wallMs));
@@ -101,26 +110,118 @@ export class WsLocks extends LitElement {
       );
     if (role === 'entering') return this.hasLasted ? line(words.entering) : nothing;
     if (lock?.erasure?.unmoved.includes(session.deviceId) === true) return line(all.erase.behind);
-    if (lock === undefined || news === undefined || news.isRead) return nothing;
+    const question =
+      this.#declined(session, state) ?? this.#reported(session, state) ?? this.#noRoom(session);
+    if (question !== undefined) return question;
+    if (lock === undefined || news === undefined || news.isRead)
+      return this.#nowAdmin(session, state) ?? nothing;
     const who = lock.deviceId === session.deviceId ? undefined : nameOf(lock.name);
     const went = news.went.filter(id => !lock.devices.some(({ deviceId }) => deviceId === id));
     const isOffer = lock.offeredMs === lock.wallMs && went.length > 0;
-    const { isLockHandedOver = true, hasLeftovers = false } = this.view?.mailbox ?? {};
+    const {
+      isLockHandedOver = true,
+      hasLeftovers = false,
+      keepsEarlier = false,
+      isLockPending,
+    } = this.view?.mailbox ?? {};
+    const stillOpen = keepsEarlier && !lock.keepsLink ? words.stillOpen : undefined;
+    const isErasure = lock.erasure?.isNew === true && went.length === 0;
     const notes = [
+      isErasure && stillOpen,
       isOffer && words.leftMayConfirm,
       hasLeftovers &&
         !lock.keepsLink &&
         (lock.offeredMs === undefined ? words.leftovers : words.leftoversOpen),
     ];
     return line(
-      lock.erasure?.isNew === true && went.length === 0
+      isErasure
         ? all.erase.done(who)
         : lock.keepsLink
           ? words.readingOn(who)
-          : words.changed(who, namesOf(session, went), isLockHandedOver),
+          : words.changed(
+              who,
+              namesOf(session, went),
+              isLockHandedOver,
+              isLockPending === true ? undefined : stillOpen,
+            ),
       this.#button(all.close, () => (this.news = keepNews(session, { ...news, isRead: true }))),
       notes.filter(Boolean).join(' ') || undefined,
     );
+  }
+
+  /** A button that hides a notice for good. Undefined once it was pressed. */
+  #closer({ spaceId }: SpaceSession, notice: string, about: string): TemplateResult | undefined {
+    const key = `peerloom/closed/${spaceId}/${notice}`;
+    const close = (): void => {
+      keepChoice(key, about);
+      this.closed = new Set(this.closed).add(key + about);
+    };
+    return keptChoice(key) === about || this.closed.has(key + about)
+      ? undefined
+      : this.#button(all.close, close);
+  }
+
+  #declined(session: SpaceSession, { declined }: LockState): TemplateResult | undefined {
+    const close = declined && this.#closer(session, 'declined', String(declined.wallMs));
+    if (declined?.isByAdmin !== true || close === undefined) return undefined;
+    const name = nameOf(declined.name);
+    const accept = this.#button(
+      words.acceptLate,
+      () => void session.locks().then(locks => locks.answer(true)),
+      'primary',
+    );
+    return line(
+      words.declined(name, declined.lost !== undefined),
+      html`${close} ${declined.canAccept ? accept : nothing}`,
+      declined.canAccept ? undefined : words.cannotAccept(name),
+    );
+  }
+
+  #reported(session: SpaceSession, state: LockState): TemplateResult | undefined {
+    const report = state.reportedLost?.find(({ deviceId }) => deviceId !== session.deviceId);
+    const parts = session.runtime?.locks.loaded;
+    if (report === undefined || parts === undefined || !isAdmin(session, state)) return undefined;
+    const { deviceId, kind, by } = report;
+    const name = nameOf(knownName(session, by) ?? '');
+    const owner = nameOf(knownName(session, deviceId) ?? '');
+    const keep = (): void => void dismissReports(parts, deviceId).catch(console.error);
+    const remove = (): void =>
+      void this.#ask({ type: 'remove', device: deviceId, name: owner, isLost: true });
+    return line(
+      [
+        words.lost(name, kind, owner === name ? undefined : owner),
+        words.reported(deviceLabel(kind, deviceId), owner),
+      ],
+      html`${this.#button(words.keepReported, keep)} ${this.#button(words.removeReported, remove, 'primary')}`,
+    );
+  }
+
+  #noRoom({ mailbox }: SpaceSession): TemplateResult | undefined {
+    const { keepsEarlier = false, failure, filesLeftOut = [] } = this.view?.mailbox ?? {};
+    const lacksRoom =
+      failure?.endsWith('-full') === true || filesLeftOut.some(({ reason }) => reason === 'no-room');
+    return keepsEarlier && lacksRoom
+      ? line(
+          words.noRoom,
+          this.#button(words.emptyOld, () => void mailbox?.withdrawEarlier(), 'primary'),
+        )
+      : undefined;
+  }
+
+  /** Not on a further device of the founder. */
+  #nowAdmin(
+    session: SpaceSession,
+    { isFounder, admins = [], founder, leftOut }: LockState,
+  ): TemplateResult | undefined {
+    if (
+      isFounder ||
+      leftOut !== undefined ||
+      !admins.includes(session.deviceId) ||
+      session.group.ours.some(one => one === founder)
+    )
+      return undefined;
+    const close = this.#closer(session, 'admin', '');
+    return close && line(words.nowAdmin, close);
   }
 
   #leftBehind(session: SpaceSession, { name, wallMs }: LeftBehind, acceptedBy: DeviceId): TemplateResult {
@@ -133,7 +234,10 @@ export class WsLocks extends LitElement {
     );
   }
 
-  #offer(session: SpaceSession, { name, devices }: Offer): TemplateResult {
+  #offer(
+    session: SpaceSession,
+    { name, devices, deviceId: signer, kind, lost = [], isByAdmin }: Offer,
+  ): TemplateResult {
     const who = nameOf(name);
     const answer = (goesAlong: boolean) => () => void session.locks().then(locks => locks.answer(goesAlong));
     const says = words.offer(who, devices.length);
@@ -142,10 +246,24 @@ export class WsLocks extends LitElement {
       .devices.map(({ deviceId }) => deviceId)
       .filter(deviceId => !devices.includes(deviceId));
     const without = out.length === 0 ? '' : words.without(namesOf(session, out));
+    const [first] = lost;
+    const labels = lost.map(one =>
+      words.lastMet(deviceLabel(one.kind, one.deviceId), session.met().get(one.deviceId)?.metMs),
+    );
+    const others = out.filter(deviceId => !lost.some(one => one.deviceId === deviceId));
     return line(
-      [`${says} ${words.goAlong}`, `${namesOf(session, devices).join(', ')}. ${without}`],
+      first === undefined
+        ? [`${says} ${words.goAlong}`, `${namesOf(session, devices).join(', ')}. ${without}`]
+        : [
+            words.lost(
+              who,
+              first.kind,
+              first.isOwn ? undefined : nameOf(knownName(session, first.deviceId) ?? ''),
+            ),
+            `${words.lostDevices(labels, deviceLabel(kind, signer))} ${others.length === 0 ? '' : words.alsoWithout(namesOf(session, others))}`,
+          ],
       html`${this.#button(words.no, answer(false))} ${this.#button(words.yes, answer(true), 'primary')}`,
-      words.caution(who),
+      isByAdmin === true ? words.untilAnswered(who) : words.caution(who),
     );
   }
 
@@ -164,17 +282,6 @@ export class WsLocks extends LitElement {
     return html`<div aria-live="polite">${session && view?.lock && this.#notice(session, view.lock)}</div>
       ${session?.isReader === true ? html`<ws-unshared .session=${session}></ws-unshared>` : nothing}
       <ws-new-lock .session=${session}></ws-new-lock>`;
-  }
-}
-
-/** The undo stacks that this tab has stored for a reload (`runtime/kept-undo.ts`) hold erased text. */
-function forgetUndoOfEarlierLogs({ spaceId, runtime }: SpaceSession): void {
-  try {
-    for (const key of Object.keys(sessionStorage))
-      if (key.startsWith(`peerloom/undo/${spaceId}`) && !key.endsWith(runtime?.replica.replicaId ?? ''))
-        sessionStorage.removeItem(key);
-  } catch {
-    // Without storage there are none.
   }
 }
 

@@ -7,7 +7,14 @@ import { customElement, property, query, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { DeviceId } from '../../base/ids.ts';
+import { kindIn } from '../../space/locks/device-kind.ts';
+import { deviceOf } from '../../space/locks/lock-state.ts';
 import type { Locks } from '../../space/locks/locks.ts';
+import { type CodeAtStake, type Pairing, codesAtStake, pairingsOf } from '../../space/locks/removal.ts';
+import type { SpaceLocks } from '../../space/locks/space-locks.ts';
+import { ownDevicesIn } from '../../space/recovery/lost-device.ts';
+import type { PublicKey } from '../../sync/locks/records.ts';
+import { lostHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
@@ -15,7 +22,7 @@ import { Following } from '../../ui/following.ts';
 import { tell } from '../../ui/tell.ts';
 import { filesIfAny } from '../attachments/entrance.ts';
 import { load } from '../chunks.ts';
-import { knownName, namesOf } from './names.ts';
+import { knownName, namesOf, deviceLabel } from './names.ts';
 import { factsOf, listedOf } from './device-facts.ts';
 import { makeLock } from './new-lock.ts';
 import {
@@ -60,6 +67,11 @@ export class WsNewLock extends LitElement {
   /** What the person has said, over what is proposed. */
   @state() private chosen: ReadonlyMap<DeviceId, boolean> = new Map();
   @state() private failure = '';
+  /** By fingerprint: what the person has said about a recovery code. */
+  @state() private keptCodes: ReadonlyMap<string, boolean> = new Map();
+  @state() private withdrawsAtOnce = false;
+  #pairings: readonly Pairing[] = [];
+  #own: readonly PublicKey[] = [];
   /** Names the files that only these devices have. */
   @state() private warningFor: (leaving: readonly DeviceId[]) => string = () => '';
   @query('dialog') private dialog!: HTMLDialogElement;
@@ -80,7 +92,18 @@ export class WsNewLock extends LitElement {
     const asked = { session, locks, question };
     this.asked = asked;
     const { founder, role } = locks.state;
-    const isAlone = role === 'entering' && session.group.isRestored;
+    const isAlone = (role === 'entering' || locks.state.leftOut !== undefined) && session.group.isRestored;
+    // A member's own lost device needs no offer: the admins are asked.
+    if (
+      !isAdmin(session, locks.state) &&
+      founder !== undefined &&
+      !lostOf(asked).includes(founder) &&
+      this.#ownLost(asked).length > 0
+    ) {
+      await noteLoss(session, this.#ownLost(asked)).catch(console.warn);
+      location.hash = lostHref;
+      return;
+    }
     if (isAdmin(session, locks.state) || isAlone || (founder === undefined && question.type !== 'remove'))
       void this.#choose(asked);
     else this.step = 'not-founder';
@@ -98,6 +121,9 @@ export class WsNewLock extends LitElement {
     this.step = 'choosing';
     this.rows = undefined;
     this.chosen = new Map();
+    this.keptCodes = new Map();
+    this.withdrawsAtOnce = false;
+    this.#own = this.#ownLost(asked);
     this.failure = '';
     this.#following.follow(asked);
     await this.#read(asked);
@@ -112,6 +138,9 @@ export class WsNewLock extends LitElement {
       }
       if (asked !== this.#following.target || this.step !== 'choosing') return;
       const before = this.rows;
+      if (candidates.length !== before?.length)
+        this.#pairings =
+          this.#parts && lostOf(asked).length > 0 ? pairingsOf(this.#parts, lostOf(asked)) : [];
       const shown = (deviceId: DeviceId) => before?.find(row => row.deviceId === deviceId);
       const listed = candidates.map(one =>
         listedOf(asked.session, one, before !== undefined && shown(one.deviceId)?.isLate !== false),
@@ -140,12 +169,17 @@ export class WsNewLock extends LitElement {
     const removed = question.type === 'remove' ? question : undefined;
     const isPerson =
       removed !== undefined && removed.isLost !== true && !session.group.ours.includes(removed.device);
-    const going = [isPerson ? this.#together(removed.device) : removed?.device, lostFounder(asked)];
+    const going = [
+      isPerson ? this.#together(removed.device) : removed?.device,
+      lostFounder(asked),
+      reportedWith(asked),
+    ];
     return {
       type: question.type,
       going: going.flatMap(one => one ?? []),
       goingName: isPerson ? knownName(session, removed.device) : undefined,
       nowMs: Date.now(),
+      doubted: this.#pairings.map(({ deviceId }) => deviceId),
     };
   }
 
@@ -155,13 +189,42 @@ export class WsNewLock extends LitElement {
     return rows?.map(({ deviceId }) => deviceId) ?? [];
   }
 
+  get #parts(): SpaceLocks | undefined {
+    return this.session?.runtime?.locks.loaded;
+  }
+
+  get #codes(): (CodeAtStake & { readonly isKept: boolean })[] {
+    const leaving = this.#those(false);
+    const codes = this.#parts ? codesAtStake(this.#parts, device => leaving.includes(device)) : [];
+    return codes.map(code => ({
+      ...code,
+      isKept: this.keptCodes.get(code.fingerprint) ?? code.reason === 'kept',
+    }));
+  }
+
+  /** Those of the lost devices that were this person's. */
+  #ownLost(asked: Asked): PublicKey[] {
+    const lost = lostOf(asked);
+    return this.#parts && lost.length > 0
+      ? ownDevicesIn(this.#parts).filter(key => lost.includes(deviceOf(key)))
+      : [];
+  }
+
   async #lock(asked: Asked): Promise<void> {
     const { session, locks, question } = asked;
     this.step = 'locking';
     this.failure = '';
     this.dialog.focus();
     const keepsLink = question.type === 'reading';
+    const codes = this.#codes;
+    const lost = lostOf(asked);
+    if (this.#own.length > 0) await noteLoss(session, this.#own).catch(console.warn);
     const refusal = await makeLock(session, locks, {
+      ...(lost.length > 0 && this.#parts && { lost }),
+      ...(codes.length > 0 && {
+        keepCodes: codes.flatMap(({ fingerprint, isKept }) => (isKept ? fingerprint : [])),
+      }),
+      ...(this.withdrawsAtOnce && { withdrawsAtOnce: true }),
       stay: this.#those(true),
       keepsLink,
       ...(!keepsLink && { leave: this.#those(false) }),
@@ -238,7 +301,8 @@ export class WsNewLock extends LitElement {
         ${lost === undefined ? title : all.notFounder.withoutTitle(knownName(session, lost))}
       </h2>
       <p id="about">${about}</p>
-      ${isFollowed ? nothing : html`<p>${words.offer} ${hasCopy ? words.offerCopy : ''}</p>`}
+      ${this.#own.length > 0 ? html`<p>${words.otherSpaces}</p>` : nothing}
+      ${isFollowed ? nothing : html`<p>${isAdmin(session, locks.state) ? words.adminOffer : `${words.offer} ${hasCopy ? words.offerCopy : ''}`}</p>`}
       <fieldset ?disabled=${isLocking}>
         <legend>${words.stays}</legend>
         <div class="devices">
@@ -255,6 +319,7 @@ export class WsNewLock extends LitElement {
         ${open.length < 2 ? nothing : html`<button type="button" class="button quiet" @click=${keepOpen}>${words.keepOpen(open.length)}</button>`}
       </fieldset>
       ${question.type === 'reading' ? nothing : html`<p class="quiet">${words.secondBrowser(removed?.name)}</p>`}
+      ${question.type === 'reading' ? nothing : this.#terms(session, isLocking)}
       ${warning === '' ? nothing : html`<p class="failure" role="alert">${warning}</p>`}
       <p class="failure" role="alert">${this.failure}</p>
       <div class="choices">
@@ -273,6 +338,40 @@ export class WsNewLock extends LitElement {
       </div>`;
   }
 
+  /** The recovery codes that the lock would end, and what becomes of the old mailbox. */
+  #terms(session: SpaceSession, isLocking: boolean): TemplateResult {
+    const said = words.codes;
+    const codes = this.#codes.map(
+      ({ fingerprint, deviceId, reason, isKept }) =>
+        html`<label class="device">
+          <input
+            type="checkbox"
+            .checked=${live(isKept)}
+            @change=${() => (this.keptCodes = new Map(this.keptCodes).set(fingerprint, !isKept))}
+          />
+          <span class="name">${said.keep(knownName(session, deviceId))}</span>
+          <span class="line reason">${said.fingerprint(fingerprint)}</span>
+          <span class="line">${said.reasons[reason]}</span>
+        </label>`,
+    );
+    const atOnce = html`<label class="device">
+      <input
+        type="checkbox"
+        ?disabled=${isLocking}
+        .checked=${live(this.withdrawsAtOnce)}
+        @change=${() => (this.withdrawsAtOnce = !this.withdrawsAtOnce)}
+      />
+      <span class="name">${words.atOnce[0]}</span> <span class="line">${words.atOnce[1]}</span>
+    </label>`;
+    const list = html`<fieldset ?disabled=${isLocking}>
+      <legend>${said.legend}</legend>
+      <p class="quiet">${said.about}</p>
+      <div class="devices">${codes}</div>
+    </fieldset>`;
+    return html`${codes.length > 0 ? list : nothing}
+    ${session.mailbox?.status.isOn === true ? atOnce : nothing}`;
+  }
+
   #device(session: SpaceSession, row: Row): TemplateResult {
     const { deviceId, name = all.unmet, reason } = row;
     const stays = this.chosen.get(deviceId) ?? row.stays;
@@ -280,8 +379,17 @@ export class WsNewLock extends LitElement {
       this.chosen = withChoice(this.chosen, deviceId, to, this.#together);
     };
     const [came, wrote] = factsOf(session, row, Date.now());
-    const facts = html`<span class="name">${name}</span> <span class="line">${came}</span>
+    const pairing = this.#pairings.find(
+      one => one.deviceId === deviceId && (reason !== 'lost-pairing' || one.fingerprint),
+    );
+    const label = this.#parts && `${deviceLabel(kindIn(this.#parts.statements, deviceId), deviceId)} · `;
+    const isAmbiguous =
+      this.rows?.some(other => other !== row && other.name === row.name) === true ||
+      row.name === session.profile().name;
+    const facts = html`<span class="name">${name}</span>
+      <span class="line">${isAmbiguous ? label : nothing}${came}</span>
       <span class="line">${wrote}</span>
+      ${pairing && html`<span class="line reason">${words.pairing(pairing.fingerprint)}</span>`}
       ${reason === undefined ? nothing : html`<span class="line reason">${words.reasons[reason]}</span>`}`;
     if (row.stays !== undefined)
       return html`<label class="device">
@@ -299,6 +407,22 @@ export class WsNewLock extends LitElement {
       <span class="options">${option(true)} ${option(false)}</span>
     </div>`;
   }
+}
+
+const lostOf = ({ question }: Asked): DeviceId[] =>
+  question.type === 'remove' && question.isLost === true ? [question.device] : [];
+
+/** The devices that a member has reported together with the lost one. */
+function reportedWith(asked: Asked): DeviceId[] {
+  const { reportedLost = [] } = asked.locks.state;
+  const report = reportedLost.find(({ deviceId }) => lostOf(asked).includes(deviceId));
+  return reportedLost.flatMap(({ deviceId, by }) => (by === report?.by ? deviceId : []));
+}
+
+/** The person's record comes first (LOCK40). Their other spaces then say that the device is still in them. */
+async function noteLoss({ runtime }: SpaceSession, keys: readonly PublicKey[]): Promise<void> {
+  const { ownPerson } = await import('../people/own-person.ts');
+  if (runtime !== undefined) await (await ownPerson(runtime)).lose(keys);
 }
 
 /** The founder's device, if the lock is made without it. */

@@ -1,7 +1,21 @@
-/** Asks before the tab closes while changes are about to reach the mailbox. */
+/** Asks before the tab closes while changes are about to reach the mailbox, or a removal has reached nobody. */
+import { isLockUnsent } from '../../space/mailbox/promises.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { MailboxService } from '../../space/services/mailbox.ts';
+import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 
-export function askWhileSending(mailbox: MailboxService, signal: AbortSignal): void {
+export function askWhileSending(mailbox: MailboxService, runtime: SpaceRuntime): void {
+  const signal = runtime.stopped;
+  // Each opening checks the earlier mailboxes again. That is no reason to ask about a lock that they once had.
+  const sentKey = `peerloom/lock-sent/${runtime.spaceId}`;
+  const isRemovalUnsent = (): boolean => {
+    const { lock, isMoving } = runtime.locks.state;
+    if (isMoving || lock === undefined || keptChoice(sentKey) === String(lock.wallMs)) return isMoving;
+    if (isLockUnsent(runtime, mailbox.latestStatus)) return true;
+    keepChoice(sentKey, String(lock.wallMs));
+    return false;
+  };
+  mailbox.subscribe(isRemovalUnsent);
   // The app reloads to open another space, and the next page uploads what is left.
   let isStaying = false;
   const { navigation } = globalThis as { navigation?: EventTarget };
@@ -11,7 +25,7 @@ export function askWhileSending(mailbox: MailboxService, signal: AbortSignal): v
   };
   navigation?.addEventListener('navigate', navigating, { signal });
   const unloading = (event: Event): void => {
-    if (!isStaying && mailbox.isSending) {
+    if (!isStaying && (mailbox.isSending || (!runtime.mustReopen && isRemovalUnsent()))) {
       void mailbox.sync();
       event.preventDefault();
     }

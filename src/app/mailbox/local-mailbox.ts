@@ -9,7 +9,7 @@ import { pageServers } from '../session/page-servers.ts';
 import { markNews } from '../session/space-news.ts';
 import { askWhileSending } from './before-unload.ts';
 import { setVisitMark, visitMarkOf } from './visit-marks.ts';
-import { mailboxWords, withMailbox } from './words.ts';
+import { mailboxWords, withMailbox, paused } from './words.ts';
 import './ws-delivery.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 
@@ -35,7 +35,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     this.#shelf = session.shelf;
     this.#catalogue = session.catalogue;
     names.mailbox = this;
-    askWhileSending(this, runtime.stopped);
+    askWhileSending(this, runtime);
     const noteStatus = (): void => {
       if (this.status.isOn) setVisitMark(runtime.spaceId, '');
       changed();
@@ -44,7 +44,8 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     noteStatus();
     // People shows the admins, also before the first lock.
     const loadAdmins = (): void => {
-      if (session.catalogue.document.root.has('grants')) runtime.locks.load().catch(console.warn);
+      if (['grants', 'accessStatements'].some(key => session.catalogue.document.root.has(key)))
+        runtime.locks.load().catch(console.warn);
     };
     session.catalogue.subscribe(loadAdmins);
     loadAdmins();
@@ -86,12 +87,14 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
 
   get view(): MailboxView {
     const { status } = this;
+    const isPaused = this.#runtime.locks.loaded?.isPaused === true;
     const { tone, strong, rest } = mailboxWords(status, this.#runtime.replica.isReader);
     return {
       ...status,
       ...promisesOf(status),
-      evidence: { tone, sentence: `${strong} ${rest}` },
-      pill: (said, sync) => withMailbox(said, sync, status),
+      evidence: { tone, sentence: isPaused ? paused.sentence : `${strong} ${rest}` },
+      pill: (said, sync) =>
+        isPaused && sync.keeping.type !== 'not-kept' ? paused.pill : withMailbox(said, sync, status),
     };
   }
 }

@@ -21,6 +21,12 @@ export const words = {
   noCopy: 'Nobody else has a copy yet.',
 } as const;
 
+/** While an admin's offer is open. */
+export const paused = {
+  pill: { icon: 'warning', tone: 'waiting', word: 'Not sent', detail: 'until you answer the question' },
+  sentence: 'Your changes stay on this device until you answer the question about access.',
+} as const;
+
 /** For the pill, and as a sentence. */
 const failures: Readonly<Record<MailboxFailure, readonly [short: string, sentence: string]>> = {
   'mailbox-full': ['the mailbox is full', 'This space’s mailbox is full. Its host can raise the limit.'],

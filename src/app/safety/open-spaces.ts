@@ -4,7 +4,9 @@ import { browserPlatform } from '../../net/webrtc/platform.ts';
 import { invitationOf } from '../../space/link.ts';
 import { keyringWith, spaceIdOf } from '../../space/locks/opening.ts';
 import type { Mailbox } from '../../space/mailbox/mailbox.ts';
+import { PersonService } from '../../space/recovery/person-sync.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { useFiles } from '../../space/services/files.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
 import { NamesService } from '../../space/services/names.ts';
 import { claimSlot } from '../../space/tab/slot.ts';
@@ -15,16 +17,36 @@ import { ProfileStore } from '../../storage/indexeddb/profile-store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
+import { askWhileSending } from '../mailbox/before-unload.ts';
 import { openUnseen } from '../mailbox/unseen-space.ts';
+import { ownPerson } from '../people/own-person.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { documentHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 
 export interface OpenSpace {
   readonly runtime: SpaceRuntime;
-  readonly mailbox: Mailbox | undefined;
+  readonly mailbox: (Mailbox & Pick<MailboxService, 'salvage'>) | undefined;
   /** Undefined for the space on the screen, which writes its name itself. */
   readonly names?: NamesService;
+}
+
+/** A Web Lock. Tasks share it, and work in the background waits until nobody holds it. */
+export const spacesTaskLock = 'peerloom spaces task';
+
+const services = new WeakMap<SpaceRuntime, PersonService>();
+
+/** From now on the space follows the person's record. */
+export async function applyRecord(runtime: SpaceRuntime): Promise<void> {
+  const person = await ownPerson(runtime);
+  const service = services.get(runtime) ?? new PersonService(runtime, person);
+  services.set(runtime, service);
+  await service.apply();
+}
+
+export async function applyAndSend({ runtime, mailbox }: OpenSpace): Promise<void> {
+  await applyRecord(runtime);
+  await mailbox?.sync();
 }
 
 export class OpenSpaces {
@@ -91,7 +113,9 @@ export class OpenSpaces {
     );
     const names = new NamesService(runtime);
     await runtime.start();
-    const mailbox = (names.mailbox = new MailboxService(runtime));
+    const files = useFiles(runtime);
+    const mailbox = (names.mailbox = new MailboxService(runtime, { files: () => files }));
+    askWhileSending(mailbox, runtime);
     // A lock may be waiting there.
     await mailbox.catchUp();
     await until(runtime.driver, () => !runtime.locks.state.isMoving, this.#signal);

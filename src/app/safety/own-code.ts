@@ -1,36 +1,33 @@
-/** The public part of this person's recovery code, which every space that is opened here registers. */
-import type { RecoveryKey } from '../../space/recovery/code.ts';
+/** Starts the work on this person's record in a browser that has one, and offers a recovery code in one that has none. */
+import { retry } from '../../space/runtime/retry.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { firstPageIdOf } from '../../base/ids.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
+import { hasRecord } from '../people/person-keys.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 
-const [storedKey, offeredKey] = ['peerloom recovery 1', 'peerloom recovery offered'];
+const offeredKey = 'peerloom recovery offered';
 /** A space has something to lose after this many keystrokes, or characters on its first page. */
 const offerAtSize = 300;
 const offerCheckMs = 60_000;
+const recordCheckMs = 5000;
 
-/** The current one first, then those that it has replaced. */
-export function ownCodes(): RecoveryKey[] {
-  try {
-    return [...(JSON.parse(keptChoice(storedKey) ?? '[]') as RecoveryKey[])];
-  } catch {
-    return [];
-  }
-}
-export const setOwnCodes = (keys: readonly RecoveryKey[]): void =>
-  keepChoice(storedKey, JSON.stringify(keys));
+const hasCode = async (runtime: SpaceRuntime): Promise<boolean> =>
+  hasRecord() &&
+  (await (await import('../people/own-person.ts')).ownPerson(runtime)).record.current !== undefined;
 
-export async function registerOwnCode({ locks }: SpaceRuntime): Promise<void> {
-  const [key, ...replaced] = ownCodes();
-  if (key !== undefined) await (await locks.load()).codes.register(key, replaced);
-}
-
-/** Registers the code, or offers one once. `beside`: an element of the space's frame. */
-export function watchOwnCode(runtime: SpaceRuntime, beside: Element): void {
-  registerOwnCode(runtime).catch(console.warn);
+/** `beside`: an element of the space's frame. */
+export function watchOwnCode(session: SpaceSession, runtime: SpaceRuntime, beside: Element): void {
+  const watch = async (): Promise<void> => {
+    // A task in Settings, or another tab, may make the record at any time.
+    while (!hasRecord()) await new Promise(resolve => setTimeout(resolve, recordCheckMs));
+    const start = async () => (await import('./person-watch.ts')).watchPerson(session, runtime, beside);
+    await retry(start, runtime.platform, runtime.stopped);
+  };
+  void watch();
   const check = async (): Promise<void> => {
-    if (ownCodes().length > 0 || keptChoice(offeredKey) !== undefined || runtime.stopped.aborted) return;
+    if ((await hasCode(runtime)) || keptChoice(offeredKey) !== undefined || runtime.stopped.aborted) return;
     const { delivered, isReader } = runtime.replica;
     const { length } = runtime.replica.text(firstPageIdOf(nobleCrypto, runtime.spaceId));
     if (Math.max(length, delivered.length) < offerAtSize || isReader || document.hidden) later();

@@ -1,44 +1,37 @@
 /** The tasks that span a person's spaces: adding a device, making a recovery code, and using one. */
 import { html, type TemplateResult } from 'lit';
-import { errorMessage } from '../../base/errors.ts';
+import { toHex } from '../../base/bytes.ts';
 import { deviceIdOf, type SpaceId } from '../../base/ids.ts';
 import { cleanName } from '../../replica/peers/profile.ts';
-import { deviceOf } from '../../space/locks/lock-state.ts';
 import {
-  type RecoveryCode,
-  codeBytes,
   formatCode,
-  isRecoveryKey,
-  parseCode,
   recoveryCodeOf,
+  type RecoveryKey,
+  fingerprintOf,
+  newCodeSecret,
 } from '../../space/recovery/code.ts';
+import { recoverableUntilMs } from '../../space/recovery/outlook.ts';
 import { addDevice, joinPerson, pairedSpacesMax, type PairingSide } from '../../space/recovery/pairing.ts';
-import {
-  openPointer,
-  claimSpace,
-  findSpaces,
-  isCaughtUp,
-  type Pointer,
-  type Rendezvous,
-} from '../../space/recovery/recover.ts';
+import { fetchRecord, isBlank, sendRecord } from '../../space/recovery/person-sync.ts';
+import type { Person } from '../../space/recovery/person.ts';
+import { type Rendezvous, isCaughtUp } from '../../space/recovery/recover.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { until } from '../../space/until.ts';
 import { ask, askFor } from '../../ui/ask.ts';
-import { saveFile } from '../../ui/save-file.ts';
 import '../../ui/ws-qr.ts';
+import { untitledOf } from '../documents/by-kind.ts';
+import { adoptLegacyCodes, legacyCodesOf } from '../people/own-person.ts';
 import { appRoot } from '../session/app-root.ts';
-import { setRestored } from '../session/restored.ts';
 import { settingsHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import type { OpenSpaces } from './open-spaces.ts';
-import { ownCodes, registerOwnCode, setOwnCodes } from './own-code.ts';
+import { type OpenSpaces, type OpenSpace, applyAndSend, applyRecord } from './open-spaces.ts';
+import { printoutOf } from './printout.ts';
 import { words } from './words.ts';
-import { decidersOf } from '../../space/services/decisions.ts';
-import { pointersIn } from '../../space/backup/backup-with-locks.ts';
-import { takeBackup } from '../../space/backup/take-backup.ts';
 
 export const addHref = `${settingsHref}/add/`;
-const appAddress = appRoot.replace(/^https?:\/\/|\/$/g, '');
+export const appAddress = appRoot.replace(/^https?:\/\/|\/$/g, '');
+
+const fetchWithinMs = 3000;
 
 export interface SpaceLine {
   readonly name: string;
@@ -50,11 +43,13 @@ export interface TaskContext {
   readonly session: SpaceSession;
   readonly runtime: SpaceRuntime;
   readonly tools: Rendezvous;
+  readonly person: Person;
   readonly spaces: OpenSpaces;
   /** Aborts when the task's dialog closes. */
   readonly signal: AbortSignal;
   /** Opens the dialog, or replaces its text. */
   readonly show: (title: string, body: TemplateResult | string) => void;
+  readonly close: () => void;
   readonly report: (spaceId: SpaceId, line: SpaceLine) => void;
 }
 export type Task = (context: TaskContext) => Promise<void>;
@@ -67,7 +62,7 @@ const sideOf = ({ tools, runtime, signal }: TaskContext, text: string): PairingS
 });
 
 export const addAnotherDevice: Task = async context => {
-  const { session, spaces, show, report, signal, tools } = context;
+  const { session, spaces, show, report, signal, tools, person } = context;
   const all = (await session.shelf.spaces()).slice(0, pairedSpacesMax);
   const ticks = all.map(
     ({ spaceId, name }) =>
@@ -77,11 +72,16 @@ export const addAnotherDevice: Task = async context => {
   );
   const form = await askFor(words.add.choose, html`${ticks}`);
   if (form === undefined) return;
+  person.noteShelf((await session.shelf.spaces()).map(({ spaceId }) => spaceId));
   const chosen = all.filter(({ spaceId }) => form.has(spaceId));
   const added = await addDevice(sideOf(context, words.add.confirm), {
     spaceIds: chosen.map(({ spaceId }) => spaceId),
     open: async spaceId => (await spaces.open(spaceId)).runtime,
-    settings: { ...session.profile(), codes: ownCodes() },
+    settings: async key => ({
+      ...session.profile(),
+      codes: legacyCodesOf(person),
+      record: await person.pairWith(toHex(key)),
+    }),
     onSecret: secret => {
       const link = appRoot + addHref + secret;
       show(
@@ -99,6 +99,7 @@ export const addAnotherDevice: Task = async context => {
       const hasLink = added.spaceIds.includes(spaceId);
       report(spaceId, { name, state: hasLink ? words.states.sending : words.states.noLink });
       const { runtime } = await spaces.open(spaceId);
+      await applyRecord(runtime);
       const hasAll = (): boolean =>
         runtime.replica
           .status()
@@ -110,16 +111,38 @@ export const addAnotherDevice: Task = async context => {
   show(words.add.title, words.add.done);
 };
 
+/** Whether the person goes on. A browser that is in use may be somebody else's (LOCK32). */
+export async function confirmOwnBrowser({ session, runtime, person, spaces }: TaskContext): Promise<boolean> {
+  const used: string[] = [];
+  for (const { spaceId, name, isOpen } of await session.shelf.spaces()) {
+    const isEmpty = isOpen
+      ? isBlank(runtime)
+      : [untitledOf('page'), ''].includes(name) &&
+        (await spaces.open(spaceId).then(
+          space => isBlank(space.runtime),
+          () => false,
+        ));
+    if (!isEmpty) used.push(name || words.unnamed);
+  }
+  if (used.length === 0 && person.record.current === undefined && person.record.devices.length === 0)
+    return true;
+  return ask({ ...words.inUse, text: words.inUse.text(session.profile().name, used) });
+}
+
 export const joinWith =
   (secret: string): Task =>
   async context => {
-    const { session, spaces, show, report, signal } = context;
+    const { session, spaces, show, report, signal, person } = context;
+    if (!(await confirmOwnBrowser(context))) return;
     show(words.join.title, words.join.waiting);
-    const { links, settings } = await joinPerson(sideOf(context, words.join.confirm), secret);
-    const { name, colour, codes } = { ...(settings as object) } as Record<string, unknown>;
+    const { links, settings, deviceKey } = await joinPerson(sideOf(context, words.join.confirm), secret);
+    const { name, colour, codes, record } = { ...(settings as object) } as Record<string, unknown>;
     if (typeof name === 'string' && typeof colour === 'number')
       session.setProfile({ name: cleanName(name), colour });
-    if (Array.isArray(codes) && ownCodes().length === 0) setOwnCodes(codes.filter(isRecoveryKey));
+    await person.pairWith(toHex(deviceKey));
+    await person.merge(record);
+    if (person.record.current === undefined) await adoptLegacyCodes(person, codes);
+    person.confirmCode();
     show(words.join.title, words.join.receiving);
     await Promise.all(
       links.map(async link => {
@@ -133,115 +156,38 @@ export const joinWith =
           runtime.replica.status().devices.length > 0 &&
           runtime.replica.status().peers.some(({ state }) => state === 'connected');
         if (!(await until(runtime.driver, isHere, signal))) return;
-        await registerOwnCode(runtime);
+        await applyRecord(runtime);
         report(runtime.spaceId, { ...(await spaces.shelve(space)), state: words.states.here });
       }),
     );
     show(words.join.title, words.join.done);
   };
 
-export const makeCode: Task = async ({ session, spaces, tools, show, report }) => {
-  const replaced = ownCodes();
-  if (replaced.length > 0 && !(await ask(words.code.replace))) return;
-  const secret = tools.randomBytes(codeBytes);
-  const [text, { key }] = [formatCode(secret, appAddress), recoveryCodeOf(tools, secret)];
-  const save = (): void =>
-    saveFile(words.code.fileName, new Blob([words.code.file(text)], { type: 'text/plain' }));
-  setOwnCodes([key, ...replaced]);
-  show(
-    words.code.title,
-    html`<p>${words.code.about}</p>
-      <output aria-label=${words.code.title}>${text}</output>
-      <button type="button" class="button" @click=${save}>${words.code.save}</button>`,
+/** What the person's code does for this space. */
+export function coverageOf({ runtime, mailbox }: OpenSpace, key: RecoveryKey): string {
+  const reach = runtime.locks.loaded?.places.reachOf(key) ?? 'nowhere';
+  if (reach === 'nowhere' && isBlank(runtime)) return words.code.blank;
+  return words.code.coverage(
+    reach,
+    recoverableUntilMs(runtime, mailbox?.status, key),
+    runtime.replica.status().devices.length > 0,
   );
-  for (const { spaceId, name } of await session.shelf.spaces()) {
-    report(spaceId, { name, state: words.states.registering });
-    const { runtime, mailbox } = await spaces.open(spaceId);
-    await registerOwnCode(runtime);
-    const isInMailbox = (await mailbox?.sync())?.isCurrent === true;
-    const reach = (await runtime.locks.load()).codes.reachOf(key);
-    report(spaceId, {
-      name,
-      state: words.code.coverage(reach, isInMailbox, runtime.replica.status().devices.length > 0),
-    });
-  }
-};
-
-/** Takes a recovery code, or the link from *Add a device*. */
-export const bringSpaces: Task = async context => {
-  const { session, spaces, tools, show, report, signal } = context;
-  const form = await askFor(
-    words.bring.question,
-    html`<label
-        >${words.bring.field}<input name="code" required autocomplete="off" spellcheck="false" /></label
-      ><label class="whole">${words.bring.file}<input name="backup" type="file" /></label>`,
-  );
-  const text = form?.get('code');
-  if (typeof text !== 'string') return;
-  if (text.includes(addHref)) return joinWith(text.split(addHref)[1]?.trim() ?? '')(context);
-  const { secret, address = '' } = parseCode(text) ?? {};
-  const elsewhere = address === '' || address === appAddress ? '' : words.bring.elsewhere(address);
-  show(
-    words.bring.question.title,
-    secret === undefined ? words.bring.mistyped : `${words.bring.searching} ${elsewhere}`,
-  );
-  if (secret === undefined) return;
-  const code = recoveryCodeOf(tools, secret);
-  const file = form?.get('backup');
-  const restored = file instanceof File && file.name !== '' ? await restore(context, code, file) : undefined;
-  const recover = async ({ spaceId, link }: Pointer): Promise<void> => {
-    report(spaceId, { name: '', state: words.states.arriving });
-    const space = await spaces.join(link);
-    const earlier = await claimSpace(space.runtime, code, signal);
-    if (earlier === 'ended') report(spaceId, { name: '', state: words.states.ended });
-    if (typeof earlier === 'string') return;
-    if (ownCodes().length === 0) setOwnCodes([code.key]);
-    const [named] = earlier
-      .flatMap(({ device }) => space.names?.names.get(deviceOf(device)) ?? [])
-      .sort((a, b) => b.wallMs - a.wallMs);
-    if (named !== undefined) session.setProfile({ ...session.profile(), name: named.name });
-    space.names?.setName(session.profile().name);
-    const deciders = decidersOf(space.runtime);
-    // If the lost device confirmed the bookings, this one takes over.
-    if (earlier.some(({ device }) => deciders.includes(deviceOf(device)))) setRestored(spaceId, true);
-    report(spaceId, { ...(await spaces.shelve(space)), state: words.states.here });
-  };
-  const found = (pointer: Pointer): void =>
-    void recover(pointer).catch((error: unknown) =>
-      report(pointer.spaceId, { name: '', state: words.failed(errorMessage(error)) }),
-    );
-  if (restored !== undefined) await recover(restored);
-  await findSpaces(
-    tools,
-    code,
-    pointer => {
-      if (pointer.spaceId !== restored?.spaceId || pointer.generation > restored.generation) found(pointer);
-    },
-    signal,
-  );
-};
-
-/** Stores the space of a backup, and resolves with the pointer that opened it. */
-async function restore(
-  { spaces, tools, show }: TaskContext,
-  code: RecoveryCode,
-  file: File,
-): Promise<Pointer | undefined> {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  const pointer = (await Promise.all(pointersIn(bytes).map(box => openPointer(tools, code, box)))).find(
-    Boolean,
-  );
-  if (pointer === undefined) {
-    show(words.bring.question.title, `${words.bring.notForCode} ${words.bring.searching}`);
-    return undefined;
-  }
-  const { driver, keys, replica } = (await spaces.join(pointer.link)).runtime;
-  const taken = await takeBackup(tools.crypto, keys, bytes, {
-    ...{ driver, replica, patienceMs: 5000 },
-    run: effects => replica === driver.replica && driver.run(effects),
-  });
-  // After a later lock or an erasure, the rest has to come from a member or the mailbox.
-  const isOutdated = replica !== driver.replica || (replica.gate?.generation ?? 0) > 0;
-  if (!taken.ok && !(taken.reason === 'incomplete' && isOutdated)) throw new Error(words.bring.damaged);
-  return pointer;
 }
+
+export const makeCode: Task = async ({ session, spaces, tools, show, report, person, signal }) => {
+  if (person.record.current !== undefined && !(await ask(words.code.replace))) return;
+  const secret = newCodeSecret(tools.randomBytes);
+  const code = recoveryCodeOf(tools, secret, 2);
+  const all = await session.shelf.spaces();
+  // It must outrank a code that another device has made meanwhile.
+  await fetchRecord(person, AbortSignal.timeout(fetchWithinMs));
+  await person.adopt(code);
+  show(words.code.title, printoutOf(formatCode(secret, appAddress, 2), fingerprintOf(code.key), signal));
+  for (const { spaceId, name } of all) report(spaceId, { name, state: words.states.registering });
+  void sendRecord(person, signal);
+  for (const { spaceId, name } of all) {
+    const space = await spaces.open(spaceId);
+    await applyAndSend(space);
+    report(spaceId, { name, state: coverageOf(space, code.key) });
+  }
+};

@@ -1,7 +1,10 @@
 /** What is said about losing a device, adding one, and recovery codes. */
-import { countOf } from '../../ui/quantities.ts';
+import type { Reach } from '../../space/recovery/places.ts';
+import { countOf, listOf } from '../../ui/quantities.ts';
+import { dayOf, whenOf } from '../../ui/when.ts';
 
-type Reach = 'server' | 'members' | 'nowhere';
+const dateOf = (wallMs: number): string =>
+  new Date(wallMs).toLocaleDateString('en-GB', { dateStyle: 'long' });
 
 export const words = {
   close: 'Close',
@@ -23,6 +26,7 @@ export const words = {
     safe: ['You would get this space back.', 'Attached files say for themselves whether they’re safe.'],
   },
   facts: {
+    thisDevice: 'This device',
     devices: 'Other devices',
     copies: (all: number, current: number): string =>
       all === 0 ? 'None' : `${countOf(all, 'device')}; ${String(current)} known to have everything`,
@@ -31,6 +35,7 @@ export const words = {
     vault: 'Vault',
     alwaysOn: 'Always-on copy',
     code: 'Recovery code',
+    fingerprint: 'Its fingerprint',
     none: 'None',
     off: 'Off',
     current: 'Has every change',
@@ -42,6 +47,7 @@ export const words = {
     replace: 'Replace the recovery code…',
     add: 'Add a device…',
     bring: 'Bring my spaces here…',
+    lost: 'I lost a device…',
   },
 
   offer: {
@@ -49,6 +55,70 @@ export const words = {
     about: 'A recovery code brings back your spaces, bookings and rights.',
     no: 'No thanks',
     yes: 'Show me',
+  },
+  newCode: {
+    title: (device: string): string => `A recovery code was made on your ${device}.`,
+    about: (fingerprint: string): string =>
+      `Does your printout say ${fingerprint}? Then it can cover all spaces on this device too.`,
+    no: 'That wasn’t me',
+    yes: 'Yes, use it',
+  },
+  stillIn: {
+    title: (device: string): string => `Your lost ${device} is still in this space.`,
+    about: 'Whoever has it can read what is written here.',
+    yes: 'Remove it…',
+  },
+  inUse: {
+    title: 'This browser is already in use',
+    text: (name: string, spaces: readonly string[]): string =>
+      `It has ${spaces.length === 0 ? 'the settings' : listOf([...spaces.slice(0, 3).map(one => `“${one}”`), ...(spaces.length > 3 ? ['more'] : [])])} under the name ${name}. If you go on, it becomes yours: it gets your name, and your recovery code opens its spaces too. On someone else’s device, cancel and use a private window.`,
+    no: 'Cancel',
+    yes: 'It’s all mine, go on',
+  },
+  lost: {
+    title: 'I lost a device',
+    looking: 'Looking through your spaces…',
+    none: 'No other device of yours is known here. If you have a recovery code, choose “Bring my spaces here” first. Otherwise ask an admin of each space to remove the device, under People.',
+    question: {
+      title: 'Which device did you lose?',
+      text: 'It’s removed from every space where you’re an admin, and links to those spaces stop working. In the others, the admins are asked. You keep your bookings and votes. What is on the device can’t be taken back.',
+      no: 'Cancel',
+      yes: 'Remove it everywhere',
+    },
+    chooseOne: 'Tick the device that you lost.',
+    device: (label: string, seen: readonly { name: string; firstMs: number; lastMs: number }[]): string =>
+      seen.length === 0
+        ? `Your ${label}, in none of the spaces here`
+        : `Your ${label}, in ${listOf(seen.map(({ name }) => `“${name}”`))}. Added ${dayOf(Math.min(...seen.map(one => one.firstMs)))}, last used ${whenOf(Math.max(...seen.map(one => one.lastMs)), Date.now())}`,
+    check: {
+      title: 'Do you recognize these?',
+      text: 'Someone who has your device could have added them. What isn’t ticked is removed too.',
+      no: 'Cancel',
+      yes: 'Continue',
+    },
+    paired: 'Devices that act as you. Tick those that you have.',
+    guests: 'People who joined lately. Untick any you don’t know.',
+    guest: (name: string | undefined, space: string, wallMs: number): string =>
+      `${name ?? 'Someone'} joined “${space}” ${whenOf(wallMs, Date.now())}`,
+    whichCode: 'Which fingerprint is printed with your recovery code? Other codes stop working.',
+    noCode: 'None of these, or I can’t check',
+    progress:
+      'Keep this open while a space says “Not yet”. To see this list later, choose “I lost a device” again.',
+    replace: 'If the device may be stolen, also replace your recovery code afterwards.',
+    elsewhere: 'A space that isn’t on this device',
+    notYet: 'Not yet.',
+    newDevice: 'Someone has just joined. Close this and try again.',
+    codeEnded: 'Your recovery code was ended here, so replace it.',
+    states: {
+      absent: 'It wasn’t in this space.',
+      in: 'Not yet: removing it…',
+      unable: 'Still in: this device can’t edit there. Ask an admin yourself.',
+      unsent: 'Not yet: waiting for the mailbox, or for a member to come online.',
+      asked: 'Still in until an admin removes it. They’re asked when they next open the space.',
+      spreading: 'Removed. Some members have yet to hear of it, or to agree.',
+      out: 'Removed for everyone.',
+      elsewhere: 'May still be in. Bring that space here with your recovery code, or ask its admin.',
+    },
   },
   number: {
     title: (number: string): string => `Do both devices show ${number.slice(0, 3)} ${number.slice(3)}?`,
@@ -83,17 +153,30 @@ export const words = {
       'Print it or put it in a password manager: it’s shown only now. Anyone who has it can become you, also in spaces that you join later. Keep this open until all your spaces are listed.',
     save: 'Save as a file',
     fileName: 'Peerloom recovery code.txt',
-    file: (code: string): string =>
-      `${code}\n\nOpen the address after the @, and choose Settings, then “Bring my spaces here”.\nAnyone who has this code can become you.\n`,
+    print: 'Print',
+    copy: 'Copy',
+    copied: 'Copied.',
+    notCopied: 'The browser didn’t allow that. Select the code and copy it.',
+    fingerprint: (fingerprint: string): string =>
+      `Fingerprint: ${fingerprint}. Keep it with the code. It’s no secret, and tells your code from any other.`,
+    sheetTitle: 'Peerloom recovery code',
+    sheet: (fingerprint: string, wallMs: number): string[] => [
+      'Open the address after the @, and choose Settings, then “Bring my spaces here”.',
+      'Anyone who has this code can become you.',
+      `Fingerprint: ${fingerprint}. An admin may ask you for this, but never for the code.`,
+      `Made on ${dateOf(wallMs)}.`,
+    ],
+    blank: 'Covers this space once something is in it',
     replace: {
       title: 'Replace the recovery code?',
       text: 'The old one no longer recovers anything in the app. If someone else may have it, an admin must also make a new link in each space: until then it still holds a working one, and your rights.',
       no: 'Cancel',
       yes: 'Replace it',
     },
-    coverage: (reach: Reach, isInMailbox: boolean, hasOthers: boolean): string => {
+    coverage: (reach: Reach, untilMs: number | undefined, hasOthers: boolean): string => {
       if (reach === 'nowhere') return 'Doesn’t cover this space now';
-      if (reach === 'server' && isInMailbox) return 'Brings it back from the mailbox';
+      if (untilMs !== undefined)
+        return `Brings it back from the mailbox until ${dateOf(untilMs)}. Each visit by a member extends that`;
       return hasOthers
         ? 'Brings it back while a member who has your changes is online'
         : 'Needs a mailbox, another device or a new backup to bring it back from';
@@ -113,6 +196,20 @@ export const words = {
     mistyped: 'That isn’t a recovery code: a character is wrong or missing. It has nine groups of four.',
     searching:
       'Your spaces appear here as they’re found. If one is missing, keep this open while a member opens it.',
+    nothing: {
+      answered:
+        'The server has nothing for this code. It deletes a mailbox that no member has opened for a long time, usually 60 days. Keep this open while a member opens the space, or start again with a backup file. If you made a newer code, use that.',
+      unreachable:
+        'The server’s mailboxes don’t answer. This keeps trying while it’s open, and also finds members who are online.',
+      'not-offered':
+        'This server has no mailboxes. Keep this open while a member opens the space, or start again with a backup file.',
+    },
+    newRoot: (who: string, space: string, wallMs: number) => ({
+      title: `Go along with ${who} in “${space}”?`,
+      text: `${who} took over who has access on ${dateOf(wallMs)}, which your earlier device never saw. Anyone who was once a member can claim this, under any name, so check with ${who} first.`,
+      no: 'No',
+      yes: 'Go along',
+    }),
     elsewhere: (address: string): string => `This code was made at ${address}, so try it there too.`,
   },
   erase: {
@@ -136,7 +233,7 @@ export const words = {
       ],
       [
         'Out of reach:',
-        'backups, vaults, exports, readers’ copies and removed devices. Absent members keep their copy and their part of the mailbox until they return. If it was a password, change it too.',
+        'backups, vaults, exports, readers’ copies and removed devices, and bytes that a browser’s profile or a disk has freed but not yet overwritten. Absent members keep their copy and their part of the mailbox until they return, and whatever they retype, rename or copy meanwhile. If it was a password, change it too.',
       ],
     ],
     busy: 'Erasing history…',
@@ -158,7 +255,10 @@ export const words = {
     noLink: 'Left out: this device has no working link for it',
     arriving: 'Waiting for its mailbox or a device that has it…',
     here: 'Saved on this device',
-    ended: 'This code no longer opens it',
+    ended:
+      'This code no longer opens it: it was replaced, or removed with its device. Ask a member for a link',
+    declined: 'Left out, since you didn’t go along',
+    copy: 'Saved as it was before access last changed. Open it to go on',
     registering: 'Adding the code…',
   },
 } as const;

@@ -1,24 +1,33 @@
-/** The line that offers a recovery code, until it is answered. */
+/** A line under the bar about the person's recovery code or devices, until it is answered. */
 import { LitElement, html, type TemplateResult } from 'lit';
-import { customElement } from 'lit/decorators.js';
+import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { lockIcon } from '../locks/icons.ts';
 import { styles } from '../locks/ws-locks.styles.ts';
 import { settingsHref } from '../session/route.ts';
 import { words } from './words.ts';
 
+export interface Notice {
+  readonly title: string;
+  readonly about: string;
+  readonly no?: string;
+  readonly yes: string;
+  answered(isYes: boolean): void;
+}
+
 @customElement('ws-code-offer')
 class WsCodeOffer extends LitElement {
   static override styles = [base, styles];
 
-  answered = (): void => undefined;
+  @property({ attribute: false }) notice: Notice | undefined;
 
-  override render(): TemplateResult {
-    const { title, about, no, yes } = words.offer;
+  override render(): TemplateResult | undefined {
+    const { notice } = this;
+    if (notice === undefined) return undefined;
+    const { title, about, no, yes } = notice;
     const answer = (isYes: boolean) => (): void => {
-      this.answered();
-      this.remove();
-      if (isYes) location.hash = settingsHref;
+      this.notice = undefined;
+      notice.answered(isYes);
     };
     return html`<section aria-label=${title}>
       ${lockIcon}
@@ -26,17 +35,28 @@ class WsCodeOffer extends LitElement {
         <p><b>${title}</b> ${about}</p>
       </div>
       <div class="buttons">
-        <button type="button" class="button" @click=${answer(false)}>${no}</button>
+        ${no && html`<button type="button" class="button" @click=${answer(false)}>${no}</button>`}
         <button type="button" class="button primary" @click=${answer(true)}>${yes}</button>
       </div>
     </section>`;
   }
 }
 
+/** Returns a function that shows a notice, or none. `beside`: an element of the space's frame. */
+export function noticeBeside(beside: Element): (notice: Notice | undefined) => void {
+  const line = new WsCodeOffer();
+  (beside.getRootNode() as ParentNode).querySelector('.notices')?.append(line);
+  return notice => void (line.notice = notice);
+}
+
 export function offerCode(beside: Element, answered: () => void): void {
-  (beside.getRootNode() as ParentNode)
-    .querySelector('.notices')
-    ?.append(Object.assign(new WsCodeOffer(), { answered }));
+  noticeBeside(beside)({
+    ...words.offer,
+    answered: isYes => {
+      answered();
+      if (isYes) location.hash = settingsHref;
+    },
+  });
 }
 
 declare global {

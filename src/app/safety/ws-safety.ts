@@ -3,26 +3,34 @@ import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { errorMessage } from '../../base/errors.ts';
 import type { SpaceId } from '../../base/ids.ts';
+import { ownKind } from '../../space/locks/device-kind.ts';
+import { deviceOf } from '../../space/locks/lock-state.ts';
+import { fingerprintOf } from '../../space/recovery/code.ts';
+import { recoverableUntilMs } from '../../space/recovery/outlook.ts';
 import { PairingFailure } from '../../space/recovery/pairing.ts';
-import { rendezvousOf } from '../../space/recovery/recover.ts';
 import { showModal } from '../../ui/back.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
-import { settingsHref } from '../session/route.ts';
+import { deviceLabel } from '../locks/names.ts';
+import { ownPerson } from '../people/own-person.ts';
+import { hasRecord } from '../people/person-keys.ts';
+import { settingsHref, lostHref } from '../session/route.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { VaultSession } from '../session/vault-session.ts';
 import { styles as storageStyles } from '../settings/ws-storage.styles.ts';
-import { OpenSpaces } from './open-spaces.ts';
-import { ownCodes } from './own-code.ts';
+import { bringSpaces } from './bring-spaces.ts';
+import { reportLostDevice } from './lost-device.ts';
+import { OpenSpaces, spacesTaskLock } from './open-spaces.ts';
+import type { Person } from '../../space/recovery/person.ts';
 import {
   addAnotherDevice,
   addHref,
-  bringSpaces,
   joinWith,
   makeCode,
   type SpaceLine,
   type Task,
+  coverageOf,
 } from './tasks.ts';
 import { words } from './words.ts';
 import './ws-erase.ts';
@@ -38,6 +46,9 @@ const styles = css`
   dd {
     margin: 0;
     color: var(--ink-2);
+  }
+  dialog p + p {
+    margin-top: 8px;
   }
   dt a {
     color: var(--thread);
@@ -70,13 +81,20 @@ export class WsSafety extends LitElement {
   @state() private vault: VaultSession | undefined;
   @state() private shown: { readonly title: string; readonly body: TemplateResult | string } | undefined;
   @state() private lines = new Map<SpaceId, SpaceLine>();
+  @state() private person: Person | undefined;
   #task = new AbortController();
 
   constructor() {
     super();
+    let timer: ReturnType<typeof setInterval> | undefined;
     this.addController({
-      hostConnected: () => addEventListener('hashchange', this.#takeLink),
+      hostConnected: () => {
+        addEventListener('hashchange', this.#takeLink);
+        // Pointers and the record change without a change of the status.
+        timer = setInterval(() => this.requestUpdate(), 1000);
+      },
       hostDisconnected: () => {
+        clearInterval(timer);
         removeEventListener('hashchange', this.#takeLink);
         this.#task.abort();
       },
@@ -85,13 +103,18 @@ export class WsSafety extends LitElement {
 
   protected override firstUpdated(): void {
     this.#takeLink();
+    const runtime = this.session?.runtime;
+    if (runtime !== undefined && hasRecord())
+      ownPerson(runtime).then(person => (this.person = person), console.warn);
     this.session?.vault?.().then(vault => (this.vault = vault), console.warn);
   }
   readonly #takeLink = (): void => {
     const [, secret] = location.hash.split(addHref);
     if (secret === undefined) return;
+    const task =
+      location.hash === lostHref ? reportLostDevice : secret === '' ? bringSpaces : joinWith(secret);
     history.replaceState(null, '', settingsHref);
-    void this.#run(secret === '' ? bringSpaces : joinWith(secret));
+    void this.#run(task);
   };
 
   async #run(task: Task): Promise<void> {
@@ -107,16 +130,26 @@ export class WsSafety extends LitElement {
       if (!signal.aborted) this.lines = new Map(this.lines).set(spaceId, line);
     };
     try {
-      const [tools] = await Promise.all([rendezvousOf(runtime), session.loadMailbox?.()]);
+      void navigator.locks.request(
+        spacesTaskLock,
+        { mode: 'shared' },
+        () => signal.aborted || new Promise(resolve => signal.addEventListener('abort', resolve)),
+      );
+      const [person] = await Promise.all([ownPerson(runtime), session.loadMailbox?.()]);
+      this.person = person;
       await task({
         session,
         runtime,
-        tools,
+        person,
+        tools: person.tools,
+        close: () => this.#opened?.close(),
         signal,
         show,
         report,
         spaces: new OpenSpaces(session, runtime, signal),
       });
+      // The person has said no before the dialog opened.
+      if (this.shown === undefined && !signal.aborted) this.#task.abort();
     } catch (error) {
       const said =
         error instanceof PairingFailure ? words.pairing[error.reason] : words.failed(errorMessage(error));
@@ -139,12 +172,12 @@ export class WsSafety extends LitElement {
     const { session } = this;
     if (session === undefined) return nothing;
     const { facts, actions } = words;
-    const [{ devices }, mailbox, vault, [key]] = [
-      session.status(),
-      session.mailbox?.status,
-      this.vault?.view(),
-      ownCodes(),
-    ];
+    const lost = this.person?.record.lost.map(deviceOf) ?? [];
+    const devices = session.status().devices.filter(({ deviceId }) => !lost.includes(deviceId));
+    const { runtime } = session;
+    const mailbox = session.mailbox?.status;
+    const vault = this.vault?.view();
+    const key = this.person?.record.current?.key;
     const current = devices.filter(({ lacks }) => lacks === 0);
     const copies = devices.filter(({ deviceId }) => session.named().names.get(deviceId)?.isAlwaysOn);
     const own = devices.filter(({ deviceId }) =>
@@ -155,10 +188,11 @@ export class WsSafety extends LitElement {
       vault?.keeper === 'this' || vault?.keeper === 'other',
     ];
     const [isInMailbox, isInVault] = [mailbox?.isCurrent === true, hasVault && vault?.behind === 0];
-    const reach = (key && session.runtime?.locks.loaded?.codes.reachOf(key)) ?? 'nowhere';
+    const reach = (key && runtime?.locks.loaded?.places.reachOf(key)) ?? 'nowhere';
+    const untilMs = key && runtime && recoverableUntilMs(runtime, mailbox, key);
     const hasWayBack =
       own.some(one => current.includes(one)) ||
-      (reach === 'server' && isInMailbox) ||
+      untilMs !== undefined ||
       (reach !== 'nowhere' && current.length > 0);
     const hasCopy = devices.length > 0 || hasMailbox || hasVault;
     const verdict = !hasCopy
@@ -182,6 +216,7 @@ export class WsSafety extends LitElement {
         ${actions[name]}
       </button>`;
     const rows = [
+      [facts.thisDevice, deviceLabel(runtime && ownKind(runtime.platform), session.deviceId)],
       [facts.devices, facts.copies(devices.length, current.length)],
       [facts.own, facts.copies(own.length, own.filter(one => current.includes(one)).length)],
       [facts.mailbox, hasMailbox ? stateOf(true, isInMailbox) : facts.off],
@@ -193,10 +228,8 @@ export class WsSafety extends LitElement {
         ),
       ],
       [facts.vault, stateOf(hasVault, isInVault)],
-      [
-        facts.code,
-        key === undefined ? facts.none : words.code.coverage(reach, isInMailbox, devices.length > 0),
-      ],
+      [facts.code, key && runtime ? coverageOf({ runtime, mailbox: session.mailbox }, key) : facts.none],
+      ...(key === undefined ? [] : [[facts.fingerprint, fingerprintOf(key)]]),
     ];
     const [strong, rest] = words.verdict[verdict];
     return html`<p><b class=${verdict === 'safe' ? 'safe' : 'waiting'}>${strong}</b> ${rest}</p>
@@ -211,6 +244,7 @@ export class WsSafety extends LitElement {
         ${canUseMailbox ? button('mailbox', () => session.mailbox?.setOn(true)) : nothing}
         ${button(key === undefined ? 'code' : 'replace', () => this.#run(makeCode))}
         ${button('add', () => this.#run(addAnotherDevice))} ${button('bring', () => this.#run(bringSpaces))}
+        ${button('lost', () => this.#run(reportLostDevice))}
       </div>
       ${this.#dialog()}`;
   }

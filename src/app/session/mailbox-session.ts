@@ -17,6 +17,8 @@ export interface MailboxSession extends Mailbox {
   /** The host offers a mailbox, the space is about to be shared for the first time, and nobody has chosen. */
   readonly isUndecided: boolean;
   decline(): void;
+  /** For a recovery: takes what the mailbox holds although a lock has ended its key. */
+  salvage(): Promise<void>;
   /** For the last device of a space. False if the server still has changes of it. */
   withdraw(): Promise<boolean>;
 }

@@ -36,3 +36,5 @@ export const homeHref = '#/home';
 export const settingsHref = '#/settings';
 /** The settings, with the check of the connection in sight. */
 export const connectionHref = `${settingsHref}/connection`;
+/** The settings, with *I lost a device* open. */
+export const lostHref = `${settingsHref}/add/lost`;

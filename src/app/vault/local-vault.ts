@@ -102,7 +102,7 @@ class LocalVault implements VaultSession {
     };
     catalogue.subscribe(() => this.#check());
     session.subscribe(() => {
-      if (!session.status().online || session.lockState()?.isMoving === true) this.#leave();
+      if (!session.status().online || !isKeyUsable(session)) this.#leave();
       this.#notify();
     });
     this.#check();
@@ -228,7 +228,7 @@ class LocalVault implements VaultSession {
   }
   /** A tab that is about to open the space again has the keys from before a lock. */
   #mayWrite(): boolean {
-    return !this.#session.isReader && this.#session.lockState()?.isMoving !== true;
+    return !this.#session.isReader && isKeyUsable(this.#session);
   }
 
   /** Call it with the Web Lock. */
@@ -329,3 +329,9 @@ function keepLinkIn(text: string): { vault: Whereabouts; servers: readonly strin
 }
 const isSpaceLinkIn = (text: string): boolean =>
   linksIn(text).some(url => decodeLinkFragment(url.hash.slice(1)).ok);
+
+/** A stolen device could fetch from the vault what is sealed with the key that it has (LOCK37). */
+function isKeyUsable(session: Pick<SpaceSession, 'lockState'>): boolean {
+  const { isMoving = false, offer } = session.lockState() ?? {};
+  return !isMoving && offer?.isByAdmin !== true;
+}

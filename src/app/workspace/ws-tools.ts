@@ -64,7 +64,7 @@ export class WsTools extends LitElement {
   protected override updated(changed: PropertyValues<this>): void {
     if (!changed.has('session')) return;
     void this.session?.loadMailbox?.();
-    if (this.session?.runtime !== undefined) watchOwnCode(this.session.runtime, this);
+    if (this.session?.runtime !== undefined) watchOwnCode(this.session, this.session.runtime, this);
     if (this.session !== undefined) watchVault(this.session, words => tell(this, 'remark-made', words));
     this.session?.storage.takeCarried()?.then(
       taken => tell(this, 'remark-made', takenSentence(taken)),

@@ -5,6 +5,7 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { load } from '../chunks.ts';
+import { settingsHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { Following } from '../../ui/following.ts';
@@ -50,6 +51,7 @@ export class WsWelcome extends LitElement {
         <button type="button" @click=${() => this.actions()['new-poll']?.()}>${poll}</button>
         <button type="button" @click=${() => this.actions()['new-bookings']?.()}>${bookings}</button>
       </p>
+      <p><a href="${settingsHref}/add/">${words.welcome.recover}</a></p>
       <a href="lab.html" target="_blank">${lab}</a>
     </section>`;
   }

@@ -5,14 +5,15 @@ import { compareHybridTime, HybridLogicalClock } from '../../clocks/hybrid-logic
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { Documents } from '../../replica/documents/documents.ts';
 import { BatchLog } from '../../sync/batch-log.ts';
-import type { Batch } from '../../sync/batch.ts';
+import type { Batch, Operations } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { generationOf } from '../../sync/generation.ts';
 import type { Carried } from '../../sync/locks/carried.ts';
 import { Blanker } from './blank.ts';
 import { contentsOf } from './contents.ts';
+import { deleteCopies } from './copies.ts';
 import { keepUnmerged, offerHidden } from './offer.ts';
-import { apply, byDocument, changesIn, joined, streamOf, type Change } from './operations.ts';
+import { apply, byDocument, changesIn, joined, streamOf, type Change, ownChangesIn } from './operations.ts';
 import { hasUnknownKind } from './tidy.ts';
 import { ignoresForks, rivalsFor } from './forks.ts';
 
@@ -32,6 +33,8 @@ export class Conversion {
   readonly merged: Documents;
   /** For each document, what the new generation lacks. */
   readonly carried: Carried[][] = [];
+  /** Edits that go after those, and before the pending ones. */
+  readonly deletions: Operations[] = [];
   /** False if something is carried as it was, since this version cannot blank it. */
   isBlanked = true;
   readonly #context: ConversionContext;
@@ -77,7 +80,10 @@ export class Conversion {
       } else refused.add(change);
     }
     const catalogueId = catalogueIdOf(nobleCrypto, spaceId);
-    this.#blank(byDocument(current), byDocument(lacking), catalogueId);
+    const changes = { old: byDocument(old), current: byDocument(current), lacking: byDocument(lacking) };
+    if (current.length > 0) deleteCopies(merged, catalogueId, changes);
+    while (merged.hasPending) this.deletions.push(merged.takePending());
+    this.#blank(changes.current, changes.lacking, catalogueId);
     if (lacking.some(isUnknown) || hasUnknownKind(merged.document(catalogueId))) this.isBlanked = false;
 
     const ownLogs = new Set(
@@ -113,6 +119,9 @@ export class Conversion {
     catalogueId: DocumentId,
   ): void {
     const { merged } = this;
+    const deletions = byDocument(
+      this.deletions.flatMap(body => ownChangesIn(body, this.#context.replicaId, merged)),
+    );
     for (const [id, changes] of lacking) {
       const [known = [], isListed] = [current.get(id), merged.document(catalogueId).map('documents').has(id)];
       const blanker = new Blanker(merged.text(id), merged.document(id), [...known, ...changes], isListed);
@@ -120,7 +129,7 @@ export class Conversion {
       // The old log is deleted for good, so a mistake here must not cost any content.
       const proof = this.#newDocuments();
       const isFaithful =
-        [...known, ...blanked].every(change => apply(proof, change)) &&
+        [...known, ...blanked, ...(deletions.get(id) ?? [])].every(change => apply(proof, change)) &&
         contentsOf(proof, id) === contentsOf(merged, id);
       this.isBlanked &&= isFaithful;
       this.carried.push((isFaithful ? blanked : changes).map(({ carried }) => carried));

@@ -119,6 +119,7 @@ export async function move(runtime: SpaceRuntime): Promise<ReadonlySet<BatchId>>
       ({ operations, forebears }) => operations.length + 32 + 16 * forebears.length,
     ))
       bodies.push({ type: 'operations', firstCounter: 0, sections: [encodeCarried(some)] });
+  bodies.push(...conversion.deletions);
   while (merged.hasPending) bodies.push(merged.takePending());
   const requests = merged.document(catalogueIdOf(nobleCrypto, spaceId)).map(requestsMap);
   if (!hasBase)
@@ -227,6 +228,7 @@ function transactionOf(
     droppedPacks: [...replaced.droppedPacks, ...(stored.packs ?? []).filter(isBlockKey)],
     settled: stored.outbox.filter(({ replicaId }) => oldLogs.has(replicaId)),
     snapshot: null,
+    purges: true,
     durability: 'strict',
   };
 }

@@ -22,7 +22,7 @@ interface Sides {
   readonly device: DeviceId;
 }
 
-const editsOf = (changes: readonly Change[] = []): EditEntry[] =>
+export const editsOf = (changes: readonly Change[] = []): EditEntry[] =>
   changes.flatMap(change =>
     change.type === 'document' ? change.batch.entries.filter(entry => entry.type === 'edit') : [],
   );

@@ -7,7 +7,7 @@ import { countersOf, mergeOps } from '../../crdt/text/op-log.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
-import { documentSection, textSection, type Batch } from '../../sync/batch.ts';
+import { documentSection, textSection, type Batch, type Operations } from '../../sync/batch.ts';
 import { carriedBy, carriedSection, type Carried } from '../../sync/locks/carried.ts';
 import type { Reading } from '../../sync/pasts.ts';
 
@@ -72,6 +72,20 @@ export function* changesIn(
     yield* changes.filter(change => change !== undefined);
     firstCounter += section.counters;
   }
+}
+
+/** Of edits that are in no batch yet. */
+export function ownChangesIn(
+  body: Operations,
+  author: ReplicaId,
+  documents: Pick<Documents, 'document'>,
+): Change[] {
+  let next = body.firstCounter;
+  return body.sections.flatMap(section => {
+    const firstCounter = next;
+    next += section.counters;
+    return decodeChange({ ...section, author, forebears: [], firstCounter }, documents) ?? [];
+  });
 }
 
 /** False if it is refused. */

@@ -8,6 +8,7 @@ import { opKey, type OpId } from '../../crdt/context.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
+import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
 import { pathOf } from '../../crdt/document/messages.ts';
 import { ClearableRegister } from '../../crdt/registers/clearable-register.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
@@ -70,6 +71,9 @@ export function tidy(editor: Editor, spaceId: SpaceId): void {
   }
   emptyMap(editor, catalogueId, documents.document(catalogueId).map('review'));
   tidyFiles(editor, fileListIdOf(spaceId));
+  // A recovery code's pointer has the name that the space had then. It is written anew under the lock.
+  const pointers = documents.document(catalogueId).map('recoveryPointers');
+  for (const code of pointers.keys()) editor.transact(catalogueId, () => void pointers.set(code, []));
   for (const id of [...documents.documentIds()]) tidyValues(editor, id, documents.document(id).containers);
   tidyPictures(editor);
 }
@@ -97,26 +101,34 @@ function tidyNodes(editor: Editor, id: DocumentId): void {
         for (const key of document.keys()) document.map(key).delete(opKey(node));
       });
     }
-    for (const { id: node } of [...tree.walk()]) {
-      const copy = tree.get(node, 'note');
-      if (typeof copy !== 'string' || !document.map('notes').gSet(opKey(node)).has(hashOf(copy))) continue;
-      if (editor.documents.said(noteIdOf(id, node))?.includes(copy) === false)
-        editor.transact(id, () => void tree.set(node, 'note', ''));
-    }
+    for (const { id: node } of [...tree.walk()]) tidyNote(editor, id, tree, node);
   }
 }
 
-/** A thread quotes its text, and what stood around it. */
+type ValueEditor = Omit<Editor, 'clearText'>;
+
+export function tidyNote(editor: ValueEditor, id: DocumentId, tree: DocumentTree, node: OpId): void {
+  const copy = tree.get(node, 'note');
+  const facts = editor.documents.document(id).map('notes').gSet(opKey(node));
+  if (typeof copy !== 'string' || !facts.has(hashOf(copy))) return;
+  if (editor.documents.said(noteIdOf(id, node))?.includes(copy) === false)
+    editor.transact(id, () => void tree.set(node, 'note', ''));
+}
+
 function tidyThreads(editor: Editor, id: DocumentId): void {
-  const [threads, text] = [editor.documents.document(id).map('comments'), editor.documents.said(id) ?? ''];
+  for (const key of editor.documents.document(id).map('comments').keys()) tidyThread(editor, id, key);
+}
+
+/** A thread quotes its text, and what stood around it. */
+export function tidyThread(editor: ValueEditor, id: DocumentId, key: string): void {
+  const text = editor.documents.said(id) ?? '';
   const isGone = (value: unknown): boolean => typeof value === 'string' && !text.includes(value);
-  for (const key of threads.keys())
-    editor.transact(id, () => {
-      const thread = threads.map(key);
-      if (thread.list('words').length === 0) thread.delete('quote');
-      for (const field of ['quote', 'context'])
-        if ([thread.get(field) as unknown].flat().some(isGone)) thread.delete(field);
-    });
+  editor.transact(id, document => {
+    const thread = document.map('comments').map(key);
+    if (thread.list('words').length === 0) thread.delete('quote');
+    for (const field of ['quote', 'context'])
+      if ([thread.get(field) as unknown].flat().some(isGone)) thread.delete(field);
+  });
 }
 
 function tidyFiles(editor: Editor, id: DocumentId): void {

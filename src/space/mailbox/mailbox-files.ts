@@ -59,6 +59,8 @@ export class MailboxFiles {
   readonly #retryAtMs = new Map<FileId, number>();
   /** Those that were listed because this mailbox lacks a file (MAIL22). */
   #earlier: FileParts[] = [];
+  /** By name: those that hold no file any more. */
+  readonly #exhausted = new Set<string>();
   #running: Running | undefined;
   #files: readonly ListedFile[] | undefined;
   #leftOut: readonly FileLeftOut[] | undefined;
@@ -130,8 +132,10 @@ export class MailboxFiles {
     );
     const earlier: FileParts[] = [];
     for (const keys of lacking.length > 0 ? this.#owner.earlier() : []) {
+      if (this.#exhausted.has(keys.name)) continue;
       const parts = new FileParts(this.#ports, keys);
-      await run(parts.fetch([], isVisit));
+      if (typeof (await run(parts.fetch([], isVisit))) === 'string') return;
+      if (!this.#all.some(file => this.#partsOf(file, parts))) this.#exhausted.add(keys.name);
       earlier.push(parts);
       lacking = lacking.filter(file => !this.#partsOf(file, parts));
       if (lacking.length === 0) break;

@@ -2,7 +2,7 @@
  * The Store port on LevelDB (classic-level): one database per space, in a separate folder, open in
  * one process.
  *
- * In three cases LevelDB does not do what the port promises. This adapter makes up for them:
+ * In four cases LevelDB does not do what the port promises. This adapter makes up for them:
  *
  * - If a write fails half way (a full disk), anything written after it can be lost at the next
  *   start, because the log's reader no longer finds its beginning (log_writer.cc counts what it
@@ -13,6 +13,7 @@
  *   uncompressed, so one damaged byte damages only one record.
  * - The keys of a consensus log only ascend, so LevelDB seldom merges a deletion with the row that it
  *   deletes, and the files grow for ever. So those rows are compacted explicitly.
+ * - A deleted record stays readable in the files. So after an erasure they are all rewritten.
  */
 import { access, mkdir, readdir, rename } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -61,6 +62,9 @@ const prefixes: Readonly<Record<AnyRecordKind, number>> = {
 /** Listing keys reads their values too, so each pack's key is also stored alone, under this letter. */
 const packListPrefix = 0x6c;
 const listed = (key: string): Uint8Array => concatBytes(Uint8Array.of(packListPrefix), fromHex(key));
+/** Two bytes: how many deletions of agreement rows are still followed by a purge, and 1 while one is due. */
+const purgeKey = Uint8Array.of(0x65);
+const laterPurges = 4;
 type Kind = AnyRecordKind;
 
 /** How many batches are read at once while opening: some megabytes of a large space. */
@@ -100,6 +104,8 @@ export class LevelStore implements Store, PackReader {
   /** Of agreement rows written since they were compacted. Unknown at first, so the first deletion compacts. */
   #uncompactedBytes = Infinity;
   #compactions = 0;
+  /** Since an erasure. The group drops its earlier values some time after the move (ERASE9), and they must go too. */
+  #purgesLeft = 0;
   readonly #onDamage: OnDamage;
 
   private constructor(
@@ -132,7 +138,25 @@ export class LevelStore implements Store, PackReader {
       return rescued(folder, error);
     });
     await reach('store.opened');
-    return new LevelStore(folder, database, await countAside(folder), reach, onDamage);
+    const store = new LevelStore(folder, database, await countAside(folder), reach, onDamage);
+    // Damage is found and repaired by the first read.
+    await store.#resumePurge(database).catch(() => undefined);
+    return store;
+  }
+
+  async #resumePurge(database: Database): Promise<void> {
+    const [left = 0, isDue = 0] = (await database.get(purgeKey)) ?? [];
+    this.#purgesLeft = left;
+    if (isDue === 1) await this.#purge(database);
+  }
+
+  /** LevelDB rewrites a table only when an overlapping one is merged into it. Two deletions at the ends overlap all. */
+  async #purge(database: Database): Promise<void> {
+    const ends = [Uint8Array.of(0), Uint8Array.of(255)] as const;
+    await database.compactRange(...ends);
+    await database.batch(ends.map(key => ({ type: 'del', key })));
+    await database.compactRange(...ends);
+    await database.put(purgeKey, Uint8Array.of(this.#purgesLeft, 0));
   }
 
   async load(): Promise<StoredSpace> {
@@ -249,12 +273,18 @@ export class LevelStore implements Store, PackReader {
         await this.#reach('commit.in-turn');
         const database = await this.opened();
         await this.#reach(`commit.${point}`);
-        await database.batch(writes, { sync: durability === 'strict' });
+        const purges = change.purges === true || (this.#purgesLeft > 0 && (forgotten?.length ?? 0) > 0);
+        const left = change.purges === true ? laterPurges : this.#purgesLeft - Number(purges);
+        const mark = { type: 'put' as const, key: purgeKey, value: Uint8Array.of(left, 1) };
+        await database.batch(purges ? [...writes, mark] : writes, { sync: durability === 'strict' });
+        this.#purgesLeft = left;
         await this.#reach(`commit.${point}-done`);
         this.#deletedBytes +=
           (change.packed?.length ?? 0) * looseBytes + (change.snapshot?.state.length ?? 0);
         if (point === 'compact') this.#deletedBytes = Infinity;
-        await this.#compactAgreement(database, change).catch((cause: unknown) => this.#refused(cause));
+        await (purges ? this.#purge(database) : this.#compactAgreement(database, change)).catch(
+          (cause: unknown) => this.#refused(cause),
+        );
         return { ok: true };
       } catch (cause) {
         return this.#refused(cause);

@@ -353,9 +353,9 @@ export class Codes {
       : [];
     const pointer = {
       link: link.slice(link.indexOf('#') + 1),
-      name: spaceNameOf(this.#locks.admins),
+
       ...(anchor
-        ? { version: 2, anchor: anchor.text, locks: proof }
+        ? { version: 2, name: spaceNameOf(this.#locks.admins), anchor: anchor.text, locks: proof }
         : { version: 1, generation: lock?.older.length ?? 0 }),
     };
     const box = await sealBox(await this.#tools(), fromHex(key.sealingKey), pointer);

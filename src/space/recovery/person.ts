@@ -30,6 +30,7 @@ export class Person {
   readonly key: PublicKey;
   readonly #kind: DeviceKind;
   readonly #store: PersonStore;
+  #shelf: readonly SpaceId[] = [];
   #read:
     | {
         readonly text: string | undefined;
@@ -87,7 +88,7 @@ export class Person {
     const record = before.with(texts.flatMap(text => parseStatement(text) ?? []));
     const { current } = record;
     const isSame = (current && codeIdOf(current.key)) === (before.current && codeIdOf(before.current.key));
-    const withheld = isSame ? this.withheld : record.spacesOf(this.key);
+    const withheld = isSame ? this.withheld : [...new Set([...record.spacesOf(this.key), ...this.#shelf])];
     this.#write(record, current === undefined || current.by === this.key ? [] : withheld);
   }
 
@@ -125,6 +126,11 @@ export class Person {
           .map(({ key }) => signMine(this.device, code.key, key)),
       );
     this.#add(await Promise.all(links));
+  }
+
+  /** Spaces of this device that the record may not list, since they were not opened lately. */
+  noteShelf(spaceIds: readonly SpaceId[]): void {
+    this.#shelf = spaceIds;
   }
 
   async noteSpaces(spaceIds: readonly SpaceId[]): Promise<void> {

@@ -114,7 +114,10 @@ async function putPointer(
   const keys = mailboxKeysOf(ports.crypto, fromHex(place));
   const reply = await ports.request(visitOf(keys.token));
   if (reply.type !== 'parts') return failureOf(reply);
-  if (reply.parts.some(({ id, owner }) => id === partIdOf(ports.crypto, owner, box))) return undefined;
+  const outdated = reply.parts.filter(({ id, owner }) => id !== partIdOf(ports.crypto, owner, box));
+  const own = outdated.length > 0 ? await ports.uploadKey(keys.name) : undefined;
+  if (outdated.length < reply.parts.length && !outdated.some(({ owner }) => owner === own?.owner))
+    return undefined;
   // As a lock part it has reserved room, replaces this device's earlier one, and no other part can block it.
   const put = await run(putBytes(ports, keys, box, { isLock: true, replaces: [], seenLocks: [] }));
   return typeof put === 'string' ? put : undefined;

@@ -41,7 +41,7 @@ const storedWithinMs = 2000;
 /** How long making a lock, or closing, waits for the mailbox: a slow host must prevent neither. */
 const catchUpMs = 10_000;
 
-/** What the new mailbox lacks is looked for in this many earlier ones. */
+/** Changes that the new mailbox lacks are looked for in this many earlier ones. */
 const earlierReadMax = 3;
 
 /** Everything that belongs to one key of the space. */
@@ -133,6 +133,11 @@ export class MailboxService implements Mailbox, Service {
   get status(): MailboxStatus {
     return this.#status;
   }
+  /** `status` follows a new replica only after its first step. */
+  get latestStatus(): MailboxStatus {
+    return this.#derive();
+  }
+
   /** The ids of the mailbox's parts, as last listed. */
   get partIds(): string[] {
     return this.#opened?.exchange.parts.map(({ id }) => id) ?? [];
@@ -179,7 +184,7 @@ export class MailboxService implements Mailbox, Service {
 
   get #earlierKeys(): MailboxKeys[] {
     const earlier = this.#runtime.locks.loaded?.earlierKeys() ?? [];
-    return earlier.slice(0, earlierReadMax).map(({ storageKey }) => mailboxKeysOf(nobleCrypto, storageKey));
+    return earlier.map(({ storageKey }) => mailboxKeysOf(nobleCrypto, storageKey));
   }
 
   #poll(): Promise<MailboxStatus> {
@@ -512,7 +517,7 @@ export class MailboxService implements Mailbox, Service {
     const { gate } = replica;
     if (opened.hasReadEarlier || gate?.access.locks.every(lock => gate.isLogged(lock, replica)) !== false)
       return;
-    for (const keys of this.#earlierKeys.reverse())
+    for (const keys of this.#earlierKeys.slice(0, earlierReadMax).reverse())
       if ((await this.#readEnded(opened, keys)) !== undefined) return;
     opened.hasReadEarlier = true;
   }

@@ -1,0 +1,117 @@
+/** "Bring my spaces here": takes a recovery code, or the link from *Add a device*. */
+import { html } from 'lit';
+import { errorMessage } from '../../base/errors.ts';
+import { cleanName } from '../../replica/peers/profile.ts';
+import { pointersIn } from '../../space/backup/backup-with-locks.ts';
+import { takeBackup } from '../../space/backup/take-backup.ts';
+import { deviceOf } from '../../space/locks/lock-state.ts';
+import { type RecoveryCode, parseCode, recoveryCodeOf } from '../../space/recovery/code.ts';
+import { type Pointer, openPointer } from '../../space/recovery/pointer.ts';
+import { findSpaces } from '../../space/recovery/recover.ts';
+import { type Recovered, recoverSpaces } from '../../space/recovery/space-recovery.ts';
+import { decidersOf } from '../../space/services/decisions.ts';
+import { ask, askFor } from '../../ui/ask.ts';
+import { setRestored } from '../session/restored.ts';
+import { type OpenSpace, applyRecord } from './open-spaces.ts';
+import { type Task, type TaskContext, addHref, appAddress, confirmOwnBrowser, joinWith } from './tasks.ts';
+import { words } from './words.ts';
+
+const textOf = (form: FormData): string => {
+  const text = form.get('code');
+  return typeof text === 'string' ? text : '';
+};
+
+export const bringSpaces: Task = async context => {
+  const { spaces, tools, show, signal, person } = context;
+  const form = await askFor(
+    words.bring.question,
+    html`<label
+        >${words.bring.field}<input name="code" required autocomplete="off" spellcheck="false" /></label
+      ><label class="whole">${words.bring.file}<input name="backup" type="file" /></label>`,
+    typed => (textOf(typed).includes(addHref) || parseCode(textOf(typed)) ? undefined : words.bring.mistyped),
+  );
+  if (form === undefined) return;
+  const parsed = parseCode(textOf(form));
+  if (parsed === undefined) return joinWith(textOf(form).split(addHref)[1]?.trim() ?? '')(context);
+  const code = recoveryCodeOf(tools, parsed.secret, parsed.version);
+  const isOwn = person.record.codes.some(({ key }) => key.signingKey === code.key.signingKey);
+  if (!isOwn && !(await confirmOwnBrowser(context))) return;
+
+  const notes =
+    parsed.address === '' || parsed.address === appAddress ? [] : [words.bring.elsewhere(parsed.address)];
+  const say = (text: string): void => show(words.bring.question.title, [text, ...notes].join(' '));
+  say(words.bring.searching);
+  const file = form.get('backup');
+  const backup =
+    file instanceof File && file.name !== '' ? new Uint8Array(await file.arrayBuffer()) : undefined;
+  const opened =
+    backup && (await Promise.all(pointersIn(backup).map(box => openPointer(tools, code, box)))).find(Boolean);
+  if (backup !== undefined && opened === undefined) notes.push(words.bring.notForCode);
+
+  const take = recoverSpaces({
+    tools,
+    code,
+    signal,
+    join: async pointer => {
+      const space = await spaces.join(pointer.link);
+      if (backup !== undefined && pointer === opened) await restore(context, space, backup);
+      return space;
+    },
+    confirm: (first, name) =>
+      ask(words.bring.newRoot(cleanName(first.name), name || words.unnamed, first.batch.stamp.wallMs)),
+    report: (pointer, state) => arrived(context, code, pointer, state),
+  });
+  let hasAny = opened !== undefined;
+  take(opened === undefined ? [] : [opened]);
+  await findSpaces(
+    tools,
+    code,
+    (pointers, servers) => {
+      hasAny ||= pointers.length > 0;
+      say(hasAny && servers !== 'unreachable' ? words.bring.searching : words.bring.nothing[servers]);
+      take(pointers);
+    },
+    signal,
+  );
+};
+
+async function arrived(
+  { session, spaces, person, report }: TaskContext,
+  code: RecoveryCode,
+  { spaceId, name }: Pointer,
+  state: Recovered<OpenSpace>,
+): Promise<void> {
+  if (!('space' in state)) {
+    report(spaceId, {
+      name,
+      state: state.type === 'failed' ? words.failed(errorMessage(state.cause)) : words.states[state.type],
+    });
+    return;
+  }
+  const { type, space, earlier } = state;
+  await person.recovered(code, earlier);
+  await applyRecord(space.runtime);
+  const [named] = earlier
+    .flatMap(({ device }) => space.names?.names.get(deviceOf(device)) ?? [])
+    .sort((a, b) => b.wallMs - a.wallMs);
+  if (named !== undefined) session.setProfile({ ...session.profile(), name: named.name });
+  space.names?.setName(session.profile().name);
+  const deciders = decidersOf(space.runtime);
+  // If the lost device confirmed the bookings, this one takes over.
+  if (type === 'copy' || earlier.some(({ device }) => deciders.includes(deviceOf(device))))
+    setRestored(spaceId, true);
+  report(spaceId, { ...(await spaces.shelve(space)), state: words.states[type] });
+}
+
+async function restore({ tools }: TaskContext, { runtime }: OpenSpace, backup: Uint8Array): Promise<void> {
+  const { driver, keys, replica } = runtime;
+  const taken = await takeBackup(tools.crypto, keys, backup, {
+    driver,
+    replica,
+    patienceMs: 5000,
+    run: effects => replica === driver.replica && driver.run(effects),
+  });
+  // After a later lock or an erasure, the rest has to come from a member or the mailbox.
+  const isOutdated = replica !== driver.replica || (replica.gate?.generation ?? 0) > 0;
+  if (!taken.ok && !(taken.reason === 'incomplete' && isOutdated)) throw new Error(words.bring.damaged);
+}

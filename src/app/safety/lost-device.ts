@@ -1,0 +1,239 @@
+/** "I lost a device…": one question, a check of what the device has signed, and one list for all spaces (LOCK40). */
+import { html, type TemplateResult } from 'lit';
+import { toHex } from '../../base/bytes.ts';
+import { errorMessage } from '../../base/errors.ts';
+import { kindIn } from '../../space/locks/device-kind.ts';
+import { deviceOf } from '../../space/locks/lock-state.ts';
+import type { Candidate } from '../../space/locks/locks.ts';
+import { codesAtStake, pairingsOf } from '../../space/locks/removal.ts';
+import type { SpaceLocks } from '../../space/locks/space-locks.ts';
+import { fingerprintOf, isRecoveryKey } from '../../space/recovery/code.ts';
+import {
+  type Loss,
+  lossStateOf,
+  ownDevicesIn,
+  removeLost,
+  stillIn,
+} from '../../space/recovery/lost-device.ts';
+import { isBlank, sendRecord } from '../../space/recovery/person-sync.ts';
+import type { PublicKey } from '../../sync/locks/records.ts';
+import { askFor } from '../../ui/ask.ts';
+import { deviceLabel } from '../locks/names.ts';
+import { words as lockWords } from '../locks/words.ts';
+import { type OpenSpace, applyRecord } from './open-spaces.ts';
+import type { Task, TaskContext } from './tasks.ts';
+import { words as all } from './words.ts';
+
+const words = all.lost;
+/** A thief can use the lost device's links in a second browser. Devices that came this recently are shown. */
+const recentMs = 14 * 24 * 3_600_000;
+
+interface Surveyed extends OpenSpace {
+  readonly name: string;
+  readonly locks: SpaceLocks;
+  readonly candidates: readonly Candidate[];
+  readonly own: readonly PublicKey[];
+}
+
+const tick = (name: string, label: string, isChecked: boolean, value = ''): TemplateResult =>
+  html`<label class="tick whole"
+    ><input
+      type=${value === '' ? 'checkbox' : 'radio'}
+      name=${name}
+      value=${value}
+      ?checked=${isChecked}
+      ?required=${value !== ''}
+    />${label}</label
+  >`;
+
+export const reportLostDevice: Task = async context => {
+  const { person, session, show, report, signal } = context;
+  show(words.title, words.looking);
+  const spaces = await survey(context);
+  const keys = [
+    ...new Set([...person.record.devices.map(({ key }) => key), ...spaces.flatMap(({ own }) => own)]),
+  ];
+  if (keys.length === 0) {
+    show(words.title, words.none);
+    return;
+  }
+  const form = await askFor(
+    words.question,
+    html`${keys.map(key => tick(key, describe(context, spaces, key), person.record.lost.includes(key)))}`,
+    ticked => (keys.some(key => ticked.has(key)) ? undefined : words.chooseOne),
+  );
+  const lost = keys.filter(key => form?.has(key));
+  const checked = form && (await check(context, spaces, lost, keys));
+  if (checked === undefined) {
+    context.close();
+    return;
+  }
+
+  const loss = { ...checked, lost, name: session.profile().name };
+  const had = lost.flatMap(key => person.record.spacesOf(key));
+  const hadUntilNow = lost
+    .filter(key => !person.record.lost.includes(key))
+    .flatMap(key => person.record.spacesOf(key));
+  const code = person.record.codes.find(({ key }) => fingerprintOf(key) === loss.fingerprint);
+  await person.lose([...lost, ...loss.strangers.filter(key => keys.includes(key))]);
+  if (code?.key.signingKey !== person.record.current?.key.signingKey || person.withheld.length > 0)
+    await person.choose(code);
+  void sendRecord(person, signal);
+  show(
+    words.title,
+    html`<p>${words.progress}</p>
+      <p>${words.replace}</p>`,
+  );
+  const shelved = (await session.shelf.spaces()).map(({ spaceId }) => spaceId);
+  for (const spaceId of had.filter(id => !shelved.includes(id)))
+    report(spaceId, { name: words.elsewhere, state: words.states.elsewhere });
+  await Promise.all(
+    spaces.map(space => takeOut(context, space, loss, hadUntilNow.includes(space.runtime.spaceId))),
+  );
+};
+
+async function survey({ session, spaces, report }: TaskContext): Promise<Surveyed[]> {
+  const opening = (await session.shelf.spaces()).map(async ({ spaceId, name }) => {
+    try {
+      const space = await spaces.open(spaceId);
+      const locks = await space.runtime.locks.load();
+      const candidates = await locks.candidates();
+      return isBlank(space.runtime)
+        ? []
+        : { ...space, name: name || all.unnamed, locks, candidates, own: ownDevicesIn(locks) };
+    } catch (error) {
+      report(spaceId, { name, state: all.failed(errorMessage(error)) });
+      return [];
+    }
+  });
+  return (await Promise.all(opening)).flat();
+}
+
+function describe({ person }: TaskContext, spaces: readonly Surveyed[], key: PublicKey): string {
+  const deviceId = deviceOf(key);
+  const kinds = [
+    person.record.devices.find(one => one.key === key)?.kind,
+    ...spaces.map(({ locks }) => kindIn(locks.statements, deviceId)),
+  ];
+  const seen = spaces.flatMap(({ name, candidates }) =>
+    candidates.filter(one => one.deviceId === deviceId).map(one => ({ ...one, name })),
+  );
+  return words.device(
+    deviceLabel(
+      kinds.find(kind => (kind ?? 'device') !== 'device'),
+      deviceId,
+    ),
+    seen,
+  );
+}
+
+/** Asks about what only the lost devices have signed, if there is any. Undefined if the person cancels. */
+async function check(
+  context: TaskContext,
+  spaces: readonly Surveyed[],
+  lost: readonly PublicKey[],
+  own: readonly PublicKey[],
+): Promise<Pick<Loss, 'strangers' | 'fingerprint'> | undefined> {
+  const { record, key: self } = context.person;
+  const lostIds = lost.map(deviceOf);
+  const paired = spaces.flatMap(({ locks }) => pairingsOf(locks, lostIds)).map(({ deviceId }) => deviceId);
+  const isVouched = (key: PublicKey): boolean =>
+    record.devices.some(one => one.key === key && one.addedBy.includes(self)) ||
+    spaces.some(space => space.own.includes(key));
+  const doubtful = own.filter(
+    key =>
+      !lost.includes(key) &&
+      !record.lost.includes(key) &&
+      (paired.includes(deviceOf(key)) || !isVouched(key)),
+  );
+  const guests = new Map(
+    spaces.flatMap(space => recentGuests(context, space, lost)).filter(([key]) => !own.includes(key)),
+  );
+
+  const current = record.current && fingerprintOf(record.current.key);
+  const atStake = spaces
+    .flatMap(({ locks }) => codesAtStake(locks, id => lostIds.includes(id)))
+    .filter(({ reason }) => reason !== 'kept');
+  const isOwnChoice = record
+    .of('code', self)
+    .some(({ body }) => isRecoveryKey(body.key) && fingerprintOf(body.key) === current);
+  const isSuspect = !isOwnChoice && [...lost, ...doubtful].includes(record.current?.by ?? '');
+  const asksCode = isSuspect || atStake.some(({ fingerprint }) => fingerprint !== current);
+  if (doubtful.length + guests.size === 0 && !asksCode) return { strangers: [], fingerprint: current };
+
+  const fingerprints = new Set([
+    ...record.codes.map(({ key }) => fingerprintOf(key)),
+    ...atStake.map(one => one.fingerprint),
+  ]);
+  const section = (text: string, ticks: readonly TemplateResult[]) =>
+    ticks.length > 0
+      ? html`<p class="whole"><b>${text}</b></p>
+          ${ticks}`
+      : '';
+  const form = await askFor(
+    words.check,
+    html`${section(
+      words.paired,
+      doubtful.map(key => tick(key, describe(context, spaces, key), false)),
+    )}
+    ${section(
+      words.guests,
+      [...guests].map(([key, label]) => tick(key, label, true)),
+    )}
+    ${section(words.whichCode, asksCode ? [...fingerprints, words.noCode].map(one => tick('code', one, false, one)) : [])}`,
+  );
+  return (
+    form && {
+      strangers: [...doubtful, ...guests.keys()].filter(key => !form.has(key)),
+      fingerprint: asksCode ? [...fingerprints].find(one => one === form.get('code')) : current,
+    }
+  );
+}
+
+function recentGuests(
+  { session }: TaskContext,
+  { runtime, locks, candidates, name, names }: Surveyed,
+  lost: readonly PublicKey[],
+): [PublicKey, string][] {
+  const { replica } = runtime;
+  if (!locks.admins.isOwn || stillIn(runtime, lost).length === 0) return [];
+  return candidates.flatMap(({ deviceId, firstMs, wasKept }) => {
+    const log = [...replica.clock.keys()].find(one => replica.deviceOf(one) === deviceId);
+    const key = log && replica.keyOf(log);
+    if (key === undefined || wasKept || Date.now() - firstMs > recentMs) return [];
+    return [[toHex(key), words.guest((names ?? session.named()).names.get(deviceId)?.name, name, firstMs)]];
+  });
+}
+
+/** Follows the space until the dialog closes. */
+async function takeOut(
+  { report, signal, person }: TaskContext,
+  { runtime, mailbox, name }: Surveyed,
+  loss: Loss,
+  hadLink: boolean,
+): Promise<void> {
+  const { spaceId, driver } = runtime;
+  let said = '';
+  const say = (state: string): void => {
+    if (state !== said) report(spaceId, { name, state });
+    said = state;
+  };
+  say(words.states.in);
+  const refusal = await applyRecord(runtime)
+    .then(() => removeLost(runtime, loss, hadLink))
+    .catch(() => 'not-kept' as const);
+  if (refusal !== undefined) {
+    say(`${words.notYet} ${refusal === 'new-device' ? words.newDevice : lockWords.refused[refusal]}`);
+    return;
+  }
+  void mailbox?.sync();
+  const update = (): void => {
+    const { current } = person.record;
+    const hasEnded = current !== undefined && runtime.locks.loaded?.codes.isEnded(current.key) === true;
+    say(
+      `${words.states[lossStateOf(runtime, mailbox?.status, loss.lost)]} ${hasEnded ? words.codeEnded : ''}`,
+    );
+  };
+  update();
+  if (!signal.aborted) signal.addEventListener('abort', driver.subscribe(update));
+}

@@ -1,0 +1,114 @@
+/** While a space is open: exchanges the person's record with their other devices, and shows what it asks of them. */
+import { deviceOf } from '../../space/locks/lock-state.ts';
+import { fingerprintOf } from '../../space/recovery/code.ts';
+import { lossStateOf, stillIn } from '../../space/recovery/lost-device.ts';
+import { fetchRecord, sendRecord } from '../../space/recovery/person-sync.ts';
+import type { Person } from '../../space/recovery/person.ts';
+import type { PersonRecord } from '../../space/recovery/person-record.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import type { PublicKey } from '../../sync/locks/records.ts';
+import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { deviceLabel } from '../locks/names.ts';
+import { legacyCodesOf, ownPerson } from '../people/own-person.ts';
+import { legacyCodesKey } from '../people/person-keys.ts';
+import { lostHref } from '../session/route.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { OpenSpaces, applyAndSend, applyRecord, spacesTaskLock } from './open-spaces.ts';
+import { words } from './words.ts';
+import { type Notice, noticeBeside } from './ws-code-offer.ts';
+
+const checkMs = 2000;
+const fetchMs = 60_000;
+/** The choice of a code that all spaces of this device have been brought in step with. */
+const appliedKey = 'peerloom recovery applied';
+
+export async function watchPerson(
+  session: SpaceSession,
+  runtime: SpaceRuntime,
+  beside: Element,
+): Promise<void> {
+  const person = await ownPerson(runtime);
+  const signal = runtime.stopped;
+  const exchange = exchangeOf(person, runtime);
+  // A space that is joined right now is noted after the fetch, so it counts as later than a code that is waiting (LOCK33).
+  person.noteShelf((await session.shelf.spaces()).flatMap(({ spaceId, isOpen }) => (isOpen ? [] : spaceId)));
+  await exchange();
+  await applyRecord(runtime);
+  const show = noticeBeside(beside);
+  const check = async (): Promise<void> => {
+    show(noticeOf(person, runtime));
+    keepChoice(legacyCodesKey, JSON.stringify(legacyCodesOf(person)));
+    await exchange();
+    await applyEverywhere(person, session, runtime);
+  };
+  const loop = (): void => {
+    if (!signal.aborted)
+      void check()
+        .catch(console.warn)
+        .then(() => setTimeout(loop, checkMs));
+  };
+  loop();
+}
+
+function exchangeOf(person: Person, runtime: SpaceRuntime): () => Promise<void> {
+  let fetchedMs = -Infinity;
+  let tried: PersonRecord | undefined;
+  let isSent = false;
+  return async () => {
+    if (!runtime.replica.isOnline) return;
+    const isDue = performance.now() - fetchedMs > fetchMs;
+    if (isDue) {
+      fetchedMs = performance.now();
+      await fetchRecord(person, runtime.stopped);
+    }
+    if (person.record === tried && (isSent || !isDue)) return;
+    tried = person.record;
+    isSent = await sendRecord(person, runtime.stopped);
+  };
+}
+
+/** Another device has replaced the code, which must also end in spaces that nobody opens here. */
+async function applyEverywhere(
+  { record, withheld, key }: Person,
+  session: SpaceSession,
+  runtime: SpaceRuntime,
+): Promise<void> {
+  const [choice] = record.choices;
+  const mark = `${choice?.signature ?? ''} ${String(withheld.length)}`;
+  if (choice === undefined || choice.signer === key || keptChoice(appliedKey) === mark) return;
+  await navigator.locks.request(spacesTaskLock, { ifAvailable: true }, async lock => {
+    if (lock === null) return;
+    const done = new AbortController();
+    const spaces = new OpenSpaces(session, runtime, done.signal);
+    // One that fails is brought in step when it is next opened.
+    for (const { spaceId } of await session.shelf.spaces())
+      await spaces
+        .open(spaceId)
+        .then(space => applyAndSend(space))
+        .catch(console.warn);
+    done.abort();
+    keepChoice(appliedKey, mark);
+  });
+}
+
+function noticeOf(person: Person, runtime: SpaceRuntime): Notice | undefined {
+  const { current, devices, lost } = person.record;
+  const report = (): void => void (location.hash = lostHref);
+  const nameOf = (key: PublicKey): string =>
+    deviceLabel(devices.find(one => one.key === key)?.kind, deviceOf(key));
+  const [inside] = stillIn(runtime, lost);
+  if (
+    inside !== undefined &&
+    lossStateOf(runtime, undefined, lost) === 'in' &&
+    runtime.locks.state.offer === undefined
+  )
+    return { ...words.stillIn, title: words.stillIn.title(nameOf(inside)), answered: report };
+  if (current === undefined || person.withheld.length === 0) return undefined;
+  const { title, about } = words.newCode;
+  return {
+    ...words.newCode,
+    title: title(nameOf(current.by)),
+    about: about(fingerprintOf(current.key)),
+    answered: isYes => (isYes ? person.confirmCode() : report()),
+  };
+}

@@ -1,0 +1,425 @@
+/** People with several devices and spaces, one story for each rule. The `year` scenario searches their combinations. */
+import { expect, test } from 'vitest';
+import { fromHex } from '../../base/bytes.ts';
+import { encodeLinkFragment } from '../../base/space-keys.ts';
+import { mailboxKeysOf, mailboxNameOf } from '../../mailbox/keys.ts';
+import type { Put } from '../../mailbox/messages.ts';
+import { ciphers } from '../../sim/year/device.ts';
+import { MemoryBlob } from '../../sim/year/file-store.ts';
+import type { Member } from '../../sim/year/member.ts';
+import { Browser, type Printout } from '../../sim/year/people/browser.ts';
+import { VirtualWorld } from '../../sim/year/world.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { bytesIn } from '../../sync/locks/keyring.ts';
+import { invitationOf } from '../link.ts';
+import { codesAtStake, pairingsOf } from '../locks/removal.ts';
+import { indexTokenOf, putOf } from './boxes.ts';
+import { fingerprintOf, formatCode, newCodeSecret, parseCode, recoveryCodeOf } from './code.ts';
+import { lossStateOf } from './lost-device.ts';
+import { openPointer } from './pointer.ts';
+import { openBox, sealBox } from './sealed-box.ts';
+
+interface Scene {
+  readonly world: VirtualWorld;
+  readonly ana: Browser;
+  readonly bo: Browser;
+  /** Ana's. */
+  readonly code: Printout;
+}
+
+const clubOn = ({ spaces }: Browser): Member => [...spaces.values()][0]!;
+const locksOn = (browser: Browser) => clubOn(browser).runtime.locks.loaded!;
+
+async function found(browser: Browser, text: string): Promise<Member> {
+  const member = await browser.join();
+  member.append(text);
+  member.mailbox.setOn(true);
+  await browser.openAll();
+  return member;
+}
+
+async function visit(...browsers: Browser[]): Promise<void> {
+  for (const browser of browsers) {
+    await browser.openAll();
+    await browser.close();
+  }
+}
+
+/** Ana has founded a club with a mailbox, and Bo is in it. Both are closed. */
+const story = (run: (scene: Scene) => Promise<void>) => () => {
+  const world = new VirtualWorld(1);
+  return world.run(async () => {
+    const ana = await Browser.open(world, 'Ana');
+    const bo = await Browser.open(world, 'Bo');
+    const code = await ana.makeCode();
+    await bo.join((await found(ana, 'Club')).runtime.locks.shareLink());
+    await visit(bo, ana);
+    await run({ world, ana, bo, code });
+  });
+};
+
+async function paired(world: VirtualWorld, first: Browser): Promise<Browser> {
+  const second = await Browser.open(world, 'Second');
+  await first.add(second, [clubOn(first).runtime.spaceId]);
+  await visit(first, second);
+  return second;
+}
+
+async function recovered(world: VirtualWorld, code: Printout, outcome = 'here'): Promise<Browser> {
+  const next = await Browser.open(world, 'Next');
+  expect(await next.recover(code)).toEqual([outcome]);
+  return next;
+}
+
+/** Ana comes back by her code, and reports her first device. */
+async function reported({ world, ana, code }: Scene): Promise<Browser> {
+  const next = await recovered(world, code);
+  await next.reportLost(ana, [next], code);
+  await next.close();
+  return next;
+}
+
+const rest = { tags: 'rest' };
+
+test(
+  '[LOCK32] [LOCK33] a code from another device ends the old one everywhere, and opens an unshared space only once confirmed',
+  rest,
+  story(async ({ world, ana, code }) => {
+    const phone = await paired(world, ana);
+    const diary = await found(ana, 'Diary');
+    await ana.close();
+    const theirs = await phone.makeCode();
+    await visit(phone, ana, phone);
+    const record = phone.person.record.statements.map(({ text }) => text).join();
+    expect(record).toContain(diary.runtime.spaceId);
+    expect(record).not.toContain(diary.runtime.locks.shareLink().slice(1));
+    expect(await phone.find(theirs)).not.toContain(diary.runtime.spaceId);
+    expect(await (await Browser.open(world, 'Finder')).recover(code)).toEqual(['ended', 'ended']);
+    ana.person.confirmCode();
+    await visit(ana);
+    expect(await phone.find(theirs)).toContain(diary.runtime.spaceId);
+  }),
+);
+
+test(
+  '[LOCK32] without mailboxes, the record travels through a shared space',
+  rest,
+  story(async ({ world, ana }) => {
+    world.host.isDown = true;
+    const phone = await paired(world, ana);
+    const { key } = await ana.makeCode();
+    await phone.openAll();
+    await world.sleep(3000);
+    expect(phone.person.record.current?.key).toEqual(key);
+  }),
+);
+
+test(
+  '[LOCK32] [LOCK40] a lost device learns nothing new, speaks through no other device, and can be added again',
+  rest,
+  story(async ({ world, ana, code }) => {
+    const phone = await paired(world, ana);
+    const tablet = await paired(world, ana);
+    await visit(ana, phone, tablet);
+    await ana.person.lose([phone.person.key]);
+    const theirs = await phone.makeCode();
+    await visit(phone, tablet);
+    expect(tablet.person.record.current?.key).toEqual(theirs.key);
+    const diary = await found(ana, 'Diary');
+    await visit(ana, tablet, phone);
+    for (const { person } of [ana, tablet]) expect(person.record.current?.key).toEqual(code.key);
+    expect(phone.person.record.spacesOf(ana.person.key)).not.toContain(diary.runtime.spaceId);
+    await ana.add(phone);
+    await visit(ana, tablet);
+    expect(tablet.person.record.lost).toEqual([]);
+  }),
+);
+
+test(
+  '[LOCK34] a code of version 1 keeps its place, and ends by `recoveryEnded`',
+  rest,
+  story(async ({ world, ana, bo, code }) => {
+    const old = recoveryCodeOf(ciphers, new Uint8Array(16));
+    await bo.person.choose(old);
+    await visit(bo);
+    expect(world.host.partsOf(mailboxKeysOf(nobleCrypto, fromHex(old.key.place)).name)).toHaveLength(1);
+    await recovered(world, old);
+    await ana.openAll();
+    for (const { key } of [old, code])
+      clubOn(ana).catalogue.transact(({ root }) => root.gSet('recoveryEnded').add(key.signingKey));
+    expect([old, code].map(({ key }) => locksOn(ana).codes.isEnded(key))).toEqual([true, false]);
+  }),
+);
+
+test(
+  '[LOCK34] [MAIL23] a member cannot register, end or redirect another’s code, or fill its index',
+  story(async ({ ana, bo, code }) => {
+    await ana.openAll();
+    await ana.remove(clubOn(ana), []);
+    await bo.openAll();
+    const { codes } = locksOn(bo);
+    const { key } = codes.all()[0]!;
+    await codes.register(key, [key]);
+    expect(codes.all().map(({ device }) => device)).toEqual([ana.person.key]);
+
+    const { tools } = bo.person;
+    const genuine = await openBox(tools, code, bytesIn(codes.pointerOf(key)!));
+    const opens = async (changed: object) =>
+      (await openPointer(tools, code, await sealBox(tools, code.sealingKey, { ...genuine, ...changed })))
+        ?.generation;
+    const { secret, locked } = invitationOf(String(genuine.link));
+    const links = [
+      encodeLinkFragment(new Uint8Array(16)),
+      encodeLinkFragment(secret.slice().fill(0, 0, 16), locked),
+    ];
+    expect(await opens({ generation: 99 })).toBe(1);
+    for (const changed of [
+      ...links.map(link => ({ link })),
+      { version: 1, generation: 9 },
+      { locks: [] },
+      { anchor: 'S1' },
+    ])
+      expect(await opens(changed)).toBeUndefined();
+    const put = putOf(tools, new Uint8Array(32), {
+      token: indexTokenOf(tools, code.key),
+      bytes: secret,
+      replaces: [],
+    });
+    expect(await tools.request('', put, new AbortController().signal)).toMatchObject({ reason: 'not-owner' });
+  }),
+);
+
+test.each([false, true])(
+  '[LOCK34] a root that the code’s device never saw is a question (accepted: %s)',
+  rest,
+  accepts =>
+    story(async ({ world, ana, bo, code }) => {
+      await bo.openAll();
+      await locksOn(bo).lock({ stay: [ana.deviceId], name: 'Bo' });
+      await world.sleep(5000);
+      await bo.close();
+      const next = await Browser.open(world, 'Next');
+      const asked: unknown[] = [];
+      await next.recover(code, [], ({ name }) => asked.push([name, next.spaces.size]) > 0 && accepts);
+      expect(asked).toEqual([['Bo', 0]]);
+      expect(clubOn(next).mailboxName === clubOn(bo).mailboxName).toBe(accepts);
+    })(),
+);
+
+test.each([false, true])(
+  '[LOCK35] [LOCK36] a lock decides on the code that a thief has ended, and on the thief’s (keeps: %s)',
+  rest,
+  keeps =>
+    story(async ({ world, ana, bo }) => {
+      const printed = await bo.makeCode();
+      await bo.close();
+      const theirs = await bo.makeCode();
+      const second = await paired(world, bo);
+      await ana.openAll();
+      const atStake = codesAtStake(locksOn(ana), device => device !== ana.deviceId);
+      expect(Object.fromEntries(atStake.map(one => [one.reason, one.fingerprint]))).toEqual({
+        ended: fingerprintOf(printed.key),
+        'last-device': fingerprintOf(theirs.key),
+      });
+      expect(pairingsOf(locksOn(ana), [bo.deviceId])).toEqual([{ deviceId: second.deviceId }]);
+      await locksOn(ana).lock({
+        stay: [],
+        name: 'Ana',
+        keepCodes: keeps ? [fingerprintOf(printed.key)] : [],
+      });
+      await world.sleep(5000);
+      expect(await clubOn(ana).runtime.locks.eraseHistory('Ana')).toEqual({ ok: true });
+      await visit(ana);
+      await recovered(world, theirs, 'ended');
+      const club = clubOn(await recovered(world, printed, keeps ? 'here' : 'ended'));
+      await club.answerPairing();
+      expect(club.persons.ours.includes(bo.deviceId)).toBe(keeps);
+    })(),
+);
+
+test.each([false, true])(
+  '[LOCK37] [LOCK38] an admin’s offer stops all content, also after a restart and a lock by the thief (locked: %s)',
+  rest,
+  hasLock =>
+    story(async scene => {
+      const { world, ana, bo } = scene;
+      await ana.openAll();
+      if (hasLock) await ana.remove(clubOn(ana), []);
+      await ana.close();
+      const next = await reported(scene);
+      await ana.openAll();
+      await ana.remove(clubOn(ana), [next.deviceId]);
+      await ana.close();
+      await visit(bo);
+      world.host.isDown = true;
+      await ana.openAll();
+      await bo.openAll();
+      clubOn(bo).append(' secret');
+      world.host.isDown = false;
+      await world.sleep(20_000);
+      expect(locksOn(bo).state.offer).toMatchObject({
+        isByAdmin: true,
+        lost: [{ deviceId: ana.deviceId, isOwn: true, kind: 'computer' }],
+      });
+      locksOn(bo).answer(true);
+      await visit(bo, next, ana);
+      expect([next, ana].map(one => clubOn(one).page.text())).toEqual(['Club secret', 'Club']);
+    })(),
+);
+
+test(
+  '[LOCK37] another member’s offer stops nobody',
+  rest,
+  story(async ({ world, ana, bo }) => {
+    await bo.openAll();
+    await locksOn(bo).lock({ stay: [ana.deviceId], name: 'Bo' });
+    await world.sleep(3000);
+    await ana.openAll();
+    clubOn(ana).append('!');
+    expect([locksOn(ana).state.offer?.name, (await clubOn(ana).mailbox.sync()).isCurrent]).toEqual([
+      'Bo',
+      true,
+    ]);
+  }),
+);
+
+test.each(['nothing', 'a removal', 'an erasure'])(
+  '[LOCK39] declining resumes links, and accepting after %s undoes nothing',
+  rest,
+  since =>
+    story(async scene => {
+      const { world, ana, bo } = scene;
+      const eli = await Browser.open(world, 'Eli');
+      await eli.join(clubOn(ana).runtime.locks.shareLink());
+      await visit(eli, bo);
+      const next = await recovered(world, scene.code);
+      await visit(ana);
+      await next.reportLost(ana, [next], scene.code);
+      await next.close();
+      await bo.openAll();
+      await ana.openAll();
+      world.host.isDown = true;
+      clubOn(bo).append('!');
+      locksOn(bo).answer(false);
+      await world.sleep(3000);
+      expect(clubOn(ana).page.text()).toBe('Club!');
+      world.host.isDown = false;
+      if (since === 'a removal') await ana.remove(clubOn(ana), [eli.deviceId]);
+      if (since === 'an erasure') await clubOn(ana).runtime.locks.eraseHistory('Ana');
+      await world.sleep(5000);
+      await bo.close();
+      await bo.openAll();
+      expect(locksOn(bo).state.declined?.canAccept).toBe(since !== 'a removal');
+      locksOn(bo).answer(true);
+      await world.sleep(5000);
+      expect([ana, eli].map(one => clubOn(bo).mayWrite(clubOn(one)))).toEqual([
+        since === 'a removal',
+        since !== 'a removal',
+      ]);
+      expect(clubOn(bo).runtime.replica.gate?.generation).toBe(Number(since === 'an erasure'));
+    })(),
+);
+
+test(
+  '[LOCK40] a member’s report asks the admins, and its list follows the removal',
+  rest,
+  story(async ({ world, ana, bo }) => {
+    const code = await bo.makeCode();
+    const laptop = await paired(world, bo);
+    const stateOf = () => lossStateOf(clubOn(laptop).runtime, clubOn(laptop).mailbox.status, [bo.person.key]);
+    await laptop.reportLost(bo, [laptop], code);
+    expect(stateOf()).toBe('asked');
+    await ana.openAll();
+    expect(locksOn(ana).state.reportedLost).toMatchObject([{ deviceId: bo.deviceId, by: laptop.deviceId }]);
+    await ana.remove(clubOn(ana), [bo.deviceId]);
+    expect([stateOf(), locksOn(ana).state.reportedLost]).toEqual(['out', undefined]);
+  }),
+);
+
+test(
+  '[LOCK41] the promise names the host’s expiry, and a member answers in the room after it',
+  rest,
+  story(async ({ world, ana, bo, code }) => {
+    world.host.limits.mailboxDays = 10;
+    await ana.openAll();
+    expect(ana.safeDays(clubOn(ana))).toBe(9);
+    await ana.crash();
+    await bo.openAll();
+    world.host.isDown = true;
+    await recovered(world, code);
+  }),
+);
+
+/** The host refuses the puts that `isRefused` picks. */
+function refuse({ host }: VirtualWorld, isRefused: (put: Put) => boolean): void {
+  host.intercept = async (request, _, serve) =>
+    request.type === 'put' && isRefused(request) ? { type: 'refused', reason: 'address-full' } : serve();
+}
+const hasChanges = ({ host }: VirtualWorld, name: string): boolean =>
+  host.partsOf(name).some(({ isLock, owner }) => !isLock && host.uploaders.get(owner) === 'Ana');
+
+test.each(['room', 'the admin’s choice', 'a later choice'])(
+  '[MAIL20] the lock goes at once, and the old mailbox is emptied after %s',
+  rest,
+  until =>
+    story(async ({ world, ana }) => {
+      await ana.openAll();
+      const { mailbox, mailboxName } = clubOn(ana);
+      const withdrawsAtOnce = until === 'the admin’s choice';
+      refuse(world, ({ isLock }) => !isLock);
+      await locksOn(ana).lock({ stay: [], name: 'Ana', withdrawsAtOnce });
+      await world.sleep(5000);
+      expect(mailbox.status).toMatchObject({ isLockPending: false, keepsEarlier: !withdrawsAtOnce });
+      expect(hasChanges(world, mailboxName)).toBe(!withdrawsAtOnce);
+      if (until === 'room') world.host.intercept = undefined;
+      await (until === 'a later choice' ? mailbox.withdrawEarlier() : mailbox.sync());
+      expect([mailbox.status.keepsEarlier, hasChanges(world, mailboxName)]).toEqual([false, false]);
+    })(),
+);
+
+test(
+  '[MAIL21] an erasure whose base never arrives leaves the members and the code as they were',
+  rest,
+  story(async ({ world, ana, bo, code }) => {
+    await ana.openAll();
+    const { mailboxName } = clubOn(ana);
+    refuse(world, ({ isLock, token }) => !isLock && mailboxNameOf(nobleCrypto, token) !== mailboxName);
+    await clubOn(ana).runtime.locks.eraseHistory('Ana');
+    await visit(ana, bo);
+    expect(clubOn(bo).mailboxName).toBe(mailboxName);
+    await recovered(world, code);
+  }),
+);
+
+test.each(['here', 'copy'])('[MAIL22] text and attachments outlive an unfinished lock (%s)', rest, outcome =>
+  story(async ({ world, ana, bo, code }) => {
+    world.host.fileBytesMax = Infinity;
+    await ana.openAll();
+    const { id } = await clubOn(ana).files.add(new MemoryBlob(new Uint8Array(100_000)));
+    clubOn(ana).append('!');
+    await world.sleep(8000);
+    refuse(world, ({ isLock, bytes }) => !isLock && (outcome === 'copy' || bytes.length > 90_000));
+    await ana.remove(clubOn(ana), []);
+    await ana.crash();
+    world.host.intercept = undefined;
+    const next = await recovered(world, code, outcome);
+    if (outcome === 'copy')
+      expect(await locksOn(next).lock({ stay: [bo.deviceId], name: 'Ana' })).toEqual({ ok: true });
+    await world.sleep(5000);
+    for (const browser of [next, bo]) {
+      await browser.openAll();
+      expect([clubOn(browser).page.text(), (await clubOn(browser).files.get(id)?.blob())?.size]).toEqual([
+        'Club!',
+        100_000,
+      ]);
+      await browser.crash();
+    }
+  })(),
+);
+
+test('the two versions of a printed code are told apart', () => {
+  const secret = newCodeSecret(length => new Uint8Array(length));
+  expect(([1, 2] as const).map(version => parseCode(formatCode(secret, 'a.org', version))?.version)).toEqual([
+    1, 2,
+  ]);
+});

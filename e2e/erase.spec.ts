@@ -1,7 +1,12 @@
 /** Erasing history through the screens, and beside other tabs, an always-on copy and a released version. */
-import { mkdir } from 'node:fs/promises';
+import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { spaceKeysOf } from '../src/base/space-keys.ts';
+import { mailboxKeysOf, fileMailboxKeysOf } from '../src/mailbox/keys.ts';
+import { markedIn, markedInFolder } from '../src/space/erasure/marked.testing.ts';
+import { invitationOf } from '../src/space/link.ts';
 import { createSignalingServer } from '../signaling-server/server.ts';
+import { nobleCrypto } from '../src/sync/crypto.ts';
 import { button, come, notice } from './access-screens.ts';
 import { axeSource, faultsOf } from './axe.ts';
 import { deviceOf, linkOf, lockStateOf, lockWithout, worksUnder } from './locked.ts';
@@ -14,9 +19,9 @@ import { Writer } from './writer.ts';
 const secret = 'hunter2';
 const soon = { timeout: 60_000 };
 
-/** Searches every database of the profile, and its local and session storage. */
-const hasSecret = ({ page }: Writer): Promise<boolean> =>
-  page.evaluate(async word => {
+/** Every database of the profile, and its local and session storage. */
+const storageOf = ({ page }: Writer): Promise<string> =>
+  page.evaluate(async () => {
     const resultOf = <T>(request: IDBRequest<T>) =>
       new Promise<T>(resolve => request.addEventListener('success', () => resolve(request.result)));
     const all: unknown[] = [localStorage, sessionStorage];
@@ -26,10 +31,16 @@ const hasSecret = ({ page }: Writer): Promise<boolean> =>
         all.push(await resultOf(database.transaction(store).objectStore(store).getAll()));
       database.close();
     }
-    return JSON.stringify(all, (_, value: unknown) =>
-      value instanceof Uint8Array ? new TextDecoder().decode(value) : value,
-    ).includes(word);
-  }, secret);
+    const blobs: Promise<string>[] = [];
+    const json = JSON.stringify(all, (_, value: unknown) => {
+      if (value instanceof Blob) return blobs.push(value.text());
+      return value instanceof Uint8Array || value instanceof ArrayBuffer
+        ? new TextDecoder().decode(value)
+        : value;
+    });
+    return json + (await Promise.all(blobs)).join();
+  });
+const hasSecret = async (writer: Writer): Promise<boolean> => (await storageOf(writer)).includes(secret);
 
 async function pasteAndDelete(writer: Writer, witness: Writer): Promise<void> {
   await writer.append(' ');
@@ -213,3 +224,90 @@ for (const change of ['an erasure', 'a lock by another admin'])
       }
     },
   );
+
+test('[ERASE20] [ERASE21] what was quoted, cached or attached leaves every screen, browser, folder and mailbox', async ({
+  browser,
+  startServer,
+}, { outputDir }) => {
+  test.slow();
+  await mkdir(outputDir, { recursive: true });
+  const mailboxes = join(outputDir, 'mailboxes');
+  const ana = await come(browser, (await startServer(['--mailboxes', mailboxes])).url, 'Ana');
+  await ana.page.evaluate('peerloom.session.loadMailbox().then(() => peerloom.session.mailbox.setOn(true))');
+  await ana.append('zebraTITL');
+  const link = await linkOf(ana, 'edit');
+  const peer = new PeerProcess('--link', link, '--data', join(outputDir, 'peer'));
+  const comment = async ({ page, editor }: Writer, text: string, isSent = true): Promise<void> => {
+    await editor.press('ControlOrMeta+a');
+    await page.keyboard.press('Shift+F2');
+    await page.getByRole('textbox', { name: 'Your comment' }).fill(text);
+    if (isSent) await page.keyboard.press('ControlOrMeta+Enter');
+  };
+  try {
+    const bo = await come(browser, link, 'Bo');
+    await bo.shows('zebraTITL');
+    await bo.beside('People');
+    await ana.page.keyboard.insertText('\nThe door opens with zebraDOOR.');
+    await comment(ana, '@Bo zebraNEWS');
+    await ana.page.evaluate(
+      async () =>
+        void (await (
+          await globalThis.peerloom?.session.files?.()
+        )?.add(new Blob(['zebraFILE']), { name: 'zebraNAME.txt' })),
+    );
+    await expect
+      .poll(() => bo.page.evaluate(() => JSON.stringify(localStorage)), soon)
+      .toContain('zebraNEWS');
+    await expect.poll(async () => markedIn(await storageOf(bo)), soon).toHaveLength(5);
+    await expect.poll(() => markedInFolder(join(outputDir, 'peer')), soon).toHaveLength(5);
+    await bo.switchNetwork(false);
+    await comment(bo, 'Should this be here?');
+    await comment(bo, 'Unsent', false);
+    await bo.kept();
+
+    await ana.beside('Comments');
+    await ana.page
+      .getByRole('tabpanel')
+      .getByRole('button', { name: /^Delete/ })
+      .click();
+    await ana.page.evaluate(async () => (await globalThis.peerloom?.session.files?.())?.list()[0]?.delete());
+    await ana.editor.press('ControlOrMeta+a');
+    await ana.page.keyboard.insertText('Choir');
+    await erase(ana);
+    await bo.switchNetwork(true);
+    await expect(notice(bo)).toContainText('Ana erased the history', soon);
+    await expect.poll(async () => (await lockStateOf(ana))?.lock?.erasure?.unmoved, soon).toEqual([]);
+    const reader = await Writer.open(await browser.newContext(), await linkOf(ana, 'read'));
+    await reader.beside('Comments');
+    await expect(reader.page.getByRole('tabpanel')).toContainText('Should this be here?');
+    for (const one of [ana, bo, reader]) {
+      const shown = async () => markedIn(await one.page.locator('body').ariaSnapshot());
+      await one.beside('People');
+      for (const tab of await one.page.getByRole('tab').all()) {
+        await tab.click();
+        expect(await shown()).toEqual([]);
+      }
+      for (const [hash, name] of [
+        ['#/home', 'Spaces'],
+        ['#/settings', 'Settings'],
+      ] as const) {
+        await one.page.evaluate(to => (location.hash = to), hash);
+        await expect(one.page.getByRole('heading', { name, exact: true }).first()).toBeVisible();
+        expect(await shown()).toEqual([]);
+      }
+      await expect.poll(async () => markedIn(await storageOf(one))).toEqual([]);
+    }
+    await expect.poll(() => markedInFolder(outputDir)).toEqual([]);
+    // The host's files are encrypted, and the old link opens these. Only locks and one-byte placeholders may be left.
+    const old = mailboxKeysOf(nobleCrypto, spaceKeysOf(nobleCrypto, invitationOf(link).secret).storage);
+    for (const { name } of [old, fileMailboxKeysOf(nobleCrypto, old)])
+      await expect
+        .poll(
+          async () => (await readdir(join(mailboxes, name))).filter(part => !/(\.lock|-1\.part)$/.test(part)),
+          soon,
+        )
+        .toEqual([]);
+  } finally {
+    await peer.end('SIGTERM');
+  }
+});

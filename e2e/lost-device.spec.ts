@@ -2,6 +2,7 @@
 import { mkdir } from 'node:fs/promises';
 import type { Browser, Page } from '@playwright/test';
 import { askToRemove, button, come, notice, person, pressAndFollow, takeLink } from './access-screens.ts';
+import { axeSource, faultsOf } from './axe.ts';
 import { lockWithout } from './locked.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
@@ -46,6 +47,7 @@ test('[LOCK25] the founder makes an admin, who removes somebody', async ({ brows
   await button(ana, 'Make an admin').click();
   await eli.beside('People');
   await expect(person(eli, 'Bo')).toContainText('Admin');
+  await expect(notice(bo)).toContainText('You’re now an admin');
   await removes(bo, eli, 'Eli');
   await expect(notice(ana)).toContainText('Bo changed who has access');
 });
@@ -190,4 +192,98 @@ test('[LOCK31] a code opens a backup from before an erasure, and follows a membe
     .poll(() => ana.page.evaluate('globalThis.peerloom?.session.runtime.locks.state.lock?.erasure?.unmoved'))
     .toEqual([]);
   await removes(await recover(), member, 'Eli');
+});
+
+test('[LOCK37] [LOCK40] a stolen founder’s device leaves two spaces in one step', async ({
+  browser,
+  startServer,
+}, { outputDir }) => {
+  test.slow();
+  await mkdir(outputDir, { recursive: true });
+  const { url } = await startServer(['--mailboxes', `${outputDir}/mailboxes`]);
+  /** Checks a phone's screen, and leaves a picture of it. */
+  const reads = async (page: Page, text: string): Promise<void> => {
+    await expect(page.getByText(text).first()).toBeVisible({ timeout: 40_000 });
+    await page.evaluate(axeSource);
+    expect(await faultsOf(page, text)).toEqual([]);
+    await page.screenshot({ path: `${outputDir}/${text.replace(/\W+/g, '-')}.png` });
+  };
+  const [stolen, choir] = await found(browser, url, 'Ana', 'Choir');
+  const [garden, link] = await found(browser, url, 'Bo', 'Garden');
+  const bo = await Writer.open(garden.page.context(), choir);
+  const ana = await Writer.open(stolen.page.context(), link);
+  await ana.shows('Garden');
+  await bo.shows('Choir');
+  await stolen.page.close();
+  for (const one of [ana, bo, garden]) await one.page.setViewportSize({ width: 390, height: 800 });
+  await toSettings(ana.page);
+  await press(ana.page, 'Make a recovery code');
+  const code = await ana.page.getByRole('status', { name: 'Your recovery code' }).innerText();
+  await expect(ana.page.getByRole('dialog').getByText(/from the mailbox until \d/)).toHaveCount(2);
+  await reads(ana.page, 'Fingerprint:');
+  expect((await ana.page.pdf()).includes('/Font')).toBe(true);
+  await ana.page.close();
+
+  const enterCode = async (on: Page, text: string): Promise<void> => {
+    await on.getByRole('textbox', { name: 'Recovery code or link' }).fill(text);
+    await press(on, 'Continue');
+  };
+  await garden.page.evaluate(() => (location.hash = '#/settings/add/'));
+  await enterCode(garden.page, code);
+  await reads(garden.page, 'This browser is already in use');
+  await press(garden.page, 'Cancel');
+
+  const page = await (
+    await browser.newContext({
+      viewport: { width: 390, height: 800 },
+      isMobile: true,
+      hasTouch: true,
+      colorScheme: 'dark',
+      reducedMotion: 'reduce',
+    })
+  ).newPage();
+  await page.goto(url);
+  await reads(page, 'Bring them here');
+  await page.getByRole('link', { name: 'Bring them here' }).click();
+  await enterCode(page, code.slice(1));
+  await reads(page, 'a character is wrong');
+  await enterCode(page, code);
+  await expect(page.getByRole('dialog').getByRole('link')).toHaveCount(2, { timeout: 40_000 });
+  await press(page, 'Close');
+  await press(page, 'I lost a device…');
+  await page.getByRole('checkbox', { name: /^Your computer/ }).check();
+  await reads(page, 'Which device did you lose?');
+  await press(page, 'Remove it everywhere');
+  await reads(page, 'Bo joined');
+  await press(page, 'Continue');
+  await reads(page, 'Still in until an admin removes it');
+
+  await reads(bo.page, 'Ana says that their computer was lost.');
+  const thief = await Writer.open(stolen.page.context(), choir);
+  await bo.page.getByRole('tab', { name: 'People' }).press('Escape');
+  await bo.append(' first');
+  await bo.kept();
+  expect([
+    (await bo.status()).peers.filter(({ state }) => state === 'connected'),
+    await thief.text(),
+  ]).toEqual([[], 'Choir']);
+  await press(bo.page, 'Not me');
+  await reads(bo.page, 'Whoever has the lost device');
+  await bo.connectedTo(1);
+  await thief.shows('Choir first');
+  await pressAndFollow(bo, 'Go along after all');
+  await reads(garden.page, 'can read this space until an admin removes it');
+  await press(garden.page, 'Remove it…');
+  await reads(garden.page, 'Came by the recovery code');
+  await pressAndFollow(garden, 'Remove the device');
+  await expect(page.getByText('Removed for everyone.')).toHaveCount(2, { timeout: 40_000 });
+
+  await askToRemove(garden, 'Ana');
+  await garden.page.getByRole('checkbox', { name: /Keep Ana’s recovery code/ }).check();
+  await reads(garden.page, 'A thief can make a code too');
+  await garden.page.context().route('**/mailbox', route => route.abort());
+  await pressAndFollow(garden, 'Remove Ana');
+  const asked = garden.page.waitForEvent('dialog');
+  await garden.page.close({ runBeforeUnload: true });
+  expect((await asked).type()).toBe('beforeunload');
 });

@@ -14,8 +14,8 @@ export const yearPlants = [
     ['generation === 0 ||', 'true ||', 'src/space/runtime/open-stored.ts'],
   ),
   plant('handover-only-while-on', 26, 'no lock is left in a mailbox that was switched off', MAILBOX, [
-    'const earlier = locks.loaded?.earlierKeys() ?? [];',
-    'const earlier = (this.#isOn && locks.loaded?.earlierKeys()) || [];',
+    'const earlier = (locks.loaded?.earlierKeys() ?? [])',
+    'const earlier = ((this.#isOn && locks.loaded?.earlierKeys()) || [])',
   ]),
   plant('handover-assumed', 5, 'links are said to have ended before the mailbox has the lock', PROMISES, [
     '!isLockPending && !isLockRefused',
@@ -105,6 +105,6 @@ export const yearPlants = [
     20,
     'a removed person’s recovery code gets the new key',
     'src/space/recovery/codes.ts',
-    ['writers.has(device) === false', 'writers.size === 0'],
+    ['this.mayWrite(device) || this.#isKept(key)', 'true'],
   ),
 ];

@@ -31,8 +31,10 @@ class WsQuestion extends LitElement {
       .fields > .half {
         flex-basis: 40%;
       }
+      .fields > label.tick {
+        flex-direction: row;
+      }
       .fields .tick input {
-        flex: none;
         min-height: 0;
       }
       ::file-selector-button {

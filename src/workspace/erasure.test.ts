@@ -1,11 +1,13 @@
 /** Erasing history through the libraries, on real folders. */
 import { once } from 'node:events';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { catalogueIdOf } from '../base/ids.ts';
+import { catalogueIdOf, type DocumentId } from '../base/ids.ts';
+import { markedInFolder } from '../space/erasure/marked.testing.ts';
 import { soon } from '../space/spaces.testing.ts';
 import { TestNetwork } from '../space/testing.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { openWorkspace } from './index.ts';
+import { cardFields } from './model/fields.ts';
 import { readReview } from './model/review.ts';
 import { eraseAndMeet, hasSecret, options, secret } from '../space/erasure/spaces.testing.ts';
 
@@ -109,5 +111,94 @@ test(
     expect(await trips.result('saturday')).toMatchObject({ status: 'completed' });
     expect(steps.filter(step => step !== 'pay')).toEqual(['boat']);
     expect(await new Promise(resolve => bo.store.relay('mail', ({ body }) => resolve(body)))).toBe('hello');
+  },
+);
+
+test(
+  '[ERASE20] [ERASE21] a word from every field, and every copy that an absent member made, leaves all folders',
+  { ...soon, tags: 'rest' },
+  async () => {
+    const anas = await network.open('Ana', options);
+    const bos = await network.open('Bo', options);
+    const ana = await openWorkspace(anas);
+    const bo = await openWorkspace(bos);
+    const board = ana.create('board', 'Jobs');
+    const poll = ana.create('poll', 'zebraPOLL');
+    const sheet = ana.create('bookings', 'zebraSHEE');
+    const page = ana.create('page', 'zebraPAGE');
+    const column = board.addColumn('zebraCOLU');
+    // A new field must be added here. Those without a word hold a date, a number, a flag or members' names.
+    const words = {
+      Note: 'zebraNOTE',
+      Tags: 'zebraTAGS',
+      People: 'zebraPEOP',
+      Comments: 'zebraCOMM',
+      Due: '',
+      Done: '',
+      Archived: '',
+    } satisfies Record<keyof typeof cardFields, string>;
+    const fields = {
+      title: 'zebraCARD',
+      note: `Use ${words.Note} 🔑 today.`,
+      tags: [words.Tags],
+      people: [words.People],
+    };
+    const edited = board.addCard(column, fields);
+    const deleted = board.addCard(column, fields);
+    const typed = board.addCard(column, { title: 'Typed' });
+    const untouched = board.addCard(column, { title: 'Untouched', note: 'Stays.' });
+    board.updateCard(typed, { note: 'Use zebraTYPE today.' });
+    board.addComment(deleted, words.Comments);
+    const describe = (text: string) =>
+      anas.runtime.documents
+        .valuesOf(poll.id as DocumentId)
+        .transact(({ root }) => root.set('description', text));
+    describe('zebraDESC');
+    const answer = poll.addAnswer('zebraANSW');
+    const rival = poll.addAnswer('zebraRIVA');
+    poll.vote(rival);
+    const slot = sheet.addSlot('zebraSLOT');
+    page.text.set('zebraTEXT');
+    const file = await anas.files.add(new Blob(['zebraFILE']), { name: 'zebraNAME.txt' });
+    await anas.store.transact(tx => tx.put('key', 'zebraSTOR'));
+    await anas.store.transact(tx => tx.put('key', ''));
+    anas.page.set(secret);
+    await network.sync(anas, bos);
+    await bos.files.get(file.id)?.blob();
+    const marked = ({ runtime }: typeof anas) => markedInFolder(runtime.platform.disk.dataDir!);
+    await expect.poll(() => marked(bos), soon).toHaveLength(18);
+
+    network.partition(['Bo']);
+    const notesOf = ({ columns }: ReturnType<typeof board.toJSON>) => columns.flatMap(({ cards }) => cards);
+    for (const { id, note } of notesOf(board.toJSON()))
+      bo.open('board', 'Jobs').updateCard(id, { note: `${note} Done.` });
+    bo.open('poll', 'zebraPOLL').vote(answer);
+    bo.open('poll', 'zebraPOLL').deleteAnswer(rival);
+    await bo.open('bookings', 'zebraSHEE').request(slot);
+    await bos.token();
+
+    board.updateCard(edited, { title: 'Edited', note: 'Use today.', tags: [], people: [] });
+    board.updateCard(typed, { note: 'Use today.' });
+    board.deleteCard(deleted);
+    board.renameColumn(column, 'Open');
+    describe('');
+    for (const one of [answer, rival]) poll.renameAnswer(one, 'Friday');
+    sheet.deleteSlot(slot);
+    for (const one of [poll, sheet]) one.rename('Plain');
+    page.delete();
+    file.delete();
+    anas.page.set('');
+    await eraseAndMeet(network, anas, bos);
+
+    const reader = await network.open('Reader', { link: anas.locks.link('read')! });
+    await network.sync(anas, reader);
+    for (const space of [anas, bos, reader])
+      await expect.poll(() => marked(space), { timeout: 10_000 }).toEqual([]);
+    expect(notesOf(board.toJSON())).toMatchObject([
+      { note: 'Use today. Done.' },
+      { note: 'Use today. Done.' },
+      { id: untouched, note: 'Stays. Done.' },
+    ]);
+    expect(bo.open('board', 'Jobs').toJSON()).toEqual(board.toJSON());
   },
 );

@@ -89,7 +89,7 @@ async function arrived(
     return;
   }
   const { type, space, earlier } = state;
-  await person.recovered(code, earlier);
+  await person.recovered(code, space.runtime);
   await applyRecord(space.runtime);
   const [named] = earlier
     .flatMap(({ device }) => space.names?.names.get(deviceOf(device)) ?? [])

@@ -7,7 +7,13 @@ import type { Commenting } from '../editor/comment-marks.ts';
 import type { PanelsController } from './panels-controller.ts';
 import type { WsSpace } from './ws-space.ts';
 import type { DocumentId } from '../../base/ids.ts';
-import { hasCommentDrafts, storedDraft, storeDraftPlace, type Draft } from '../comments/comment-drafts.ts';
+import {
+  hasCommentDrafts,
+  storedDraft,
+  storeDraftPlace,
+  type Draft,
+  forgetDeletedQuote,
+} from '../comments/comment-drafts.ts';
 
 declare global {
   interface HTMLElementEventMap {
@@ -66,6 +72,9 @@ export class CommentingController {
 
   /** Another document is shown. */
   enter(documentId: DocumentId | undefined): void {
+    const { session } = this.#space;
+    if (documentId !== undefined && session?.runtime?.replica.gate?.generation)
+      forgetDeletedQuote(documentId, () => session.pageOf(documentId).text());
     this.draft = storedDraft(documentId);
     this.thread = undefined;
     if (!hasCommentDrafts(documentId)) return;

@@ -64,6 +64,14 @@ export function verifyStatement(
 export class Statements {
   readonly #admins: Admins;
   readonly #verified = new Map<Value, SignedStatement | undefined>();
+  /** The results of `find`, while the set has this size in this document. */
+  #found:
+    | {
+        readonly catalogue: unknown;
+        readonly count: number;
+        readonly results: Map<string, SignedStatement[]>;
+      }
+    | undefined;
 
   constructor(admins: Admins) {
     this.#admins = admins;
@@ -74,9 +82,19 @@ export class Statements {
   }
 
   /** Those whose body begins with these fields, also by devices that may no longer write. Only they are verified. */
-  find(start: { readonly type: string; readonly [field: string]: string }): SignedStatement[] {
-    const { ciphers, spaceId } = this.#admins.context;
+  find(start: { readonly type: string; readonly [field: string]: string }): readonly SignedStatement[] {
+    const { catalogue } = this.#admins;
+    const { count } = this;
+    if (this.#found?.catalogue !== catalogue || this.#found.count !== count)
+      this.#found = { catalogue, count, results: new Map() };
     const json = JSON.stringify(start).slice(0, -1);
+    const found = this.#found.results.get(json) ?? this.#search(json);
+    this.#found.results.set(json, found);
+    return found;
+  }
+
+  #search(json: string): SignedStatement[] {
+    const { ciphers, spaceId } = this.#admins.context;
     return this.#admins.catalogue.root
       .gSet(statementsSet)
       .values()

@@ -51,6 +51,10 @@ export class Codes {
   readonly #anchors = new WeakMap<SignedStatement, Anchor | undefined>();
   /** By code: since when it has had no pointer. */
   readonly #missingMs = new Map<PublicKey, number>();
+  #ranked: { readonly inputs: readonly unknown[]; readonly registrations: readonly Registration[] } = {
+    inputs: [],
+    registrations: [],
+  };
   #renewing: Promise<void> | undefined;
   #renewedMs = -Infinity;
 
@@ -73,9 +77,7 @@ export class Codes {
   registered(): Registration[] {
     const anchored = this.#anchored();
     // Codes of version 2 are in the map only for released versions. Any writer can write there.
-    const mapped = this.#mapped().filter(
-      ({ key }) => !anchored.some(one => one.key.signingKey === key.signingKey),
-    );
+    const mapped = this.#mapped(new Set(anchored.map(({ key }) => key.signingKey)));
     return [...anchored, ...mapped].filter(({ key, device }) => this.mayWrite(device) || this.#isKept(key));
   }
 
@@ -85,8 +87,18 @@ export class Codes {
   }
 
   /** One for each code and device. Writers come first, and among them the anchors of the present root. */
-  #anchored(): Registration[] {
-    const anchors = this.#locks.statements.find({ type: 'anchor' }).flatMap(statement => {
+  #anchored(): readonly Registration[] {
+    const statements = this.#locks.statements.find({ type: 'anchor' });
+    const { gate, clock } = this.#context.driver.replica;
+    // A new log may be the founder's.
+    const inputs = [statements, gate?.access, this.#context.line(), clock.size];
+    if (inputs.some((input, at) => input !== this.#ranked.inputs[at]))
+      this.#ranked = { inputs, registrations: this.#rank(statements) };
+    return this.#ranked.registrations;
+  }
+
+  #rank(statements: readonly SignedStatement[]): Registration[] {
+    const anchors = statements.flatMap(statement => {
       if (!this.#anchors.has(statement))
         this.#anchors.set(statement, readAnchor(this.#context.ciphers, statement));
       return this.#anchors.get(statement) ?? [];
@@ -117,10 +129,11 @@ export class Codes {
     return anchor.root === root && anchor.founder === founder;
   }
 
-  #mapped(): Registration[] {
+  #mapped(except: ReadonlySet<string>): Registration[] {
     const { ciphers } = this.#context;
     const map = this.#locks.admins.catalogue.map(registrationsMap);
     return map.keys().flatMap(name => {
+      if (except.has(name.slice(0, name.indexOf('/')))) return [];
       const [[signingKey, device], [sealingKey, place, signature]] = [
         name.split('/'),
         fieldsOf(map.get(name)),

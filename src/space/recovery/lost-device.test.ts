@@ -202,7 +202,9 @@ test.each([false, true])(
       const asked: unknown[] = [];
       await next.recover(code, [], ({ name }) => asked.push([name, next.spaces.size]) > 0 && accepts);
       expect(asked).toEqual([['Bo', 0]]);
-      expect(clubOn(next).mailboxName === clubOn(bo).mailboxName).toBe(accepts);
+      expect(
+        [...next.spaces.values()].some(({ mailboxName }) => mailboxName === clubOn(bo).mailboxName),
+      ).toBe(accepts);
     })(),
 );
 

@@ -5,9 +5,9 @@ import type { PublicKey } from '../../sync/locks/records.ts';
 import { type DeviceKind, ownKind } from '../locks/device-kind.ts';
 import { parseStatement, signStatement, stringsIn, verifyStatement } from '../locks/statements.ts';
 import type { Platform, Device } from '../runtime/platform.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { personScope, signMine } from './anchor.ts';
 import { type RecoveryCode, codeIdOf } from './code.ts';
-import type { Registration } from './codes.ts';
 import { PersonRecord, type RecordedCode, shortIdOf } from './person-record.ts';
 import type { Rendezvous } from './recover.ts';
 
@@ -165,8 +165,12 @@ export class Person {
     );
   }
 
-  /** `earlier`: the code's registrations in a space that it has brought back. Only those of version 2 prove anything. */
-  async recovered(code: RecoveryCode, earlier: readonly Registration[]): Promise<void> {
+  /** The code has brought this space back. Only its registrations of version 2 prove that a device is the person's. */
+  async recovered(code: RecoveryCode, { locks }: SpaceRuntime): Promise<void> {
+    const { codes } = await locks.load();
+    const earlier = codes
+      .all()
+      .filter(({ key, device }) => key.signingKey === code.key.signingKey && codes.mayWrite(device));
     if (!this.record.codes.some(({ key }) => codeIdOf(key) === codeIdOf(code.key))) await this.adopt(code);
     await this.addDevices(earlier.flatMap(({ device, anchor }) => (anchor ? device : [])));
   }

@@ -43,7 +43,8 @@ export class Places {
   }
 
   get #pointers(): [string, Registration][] {
-    return this.#codes.isActive ? [...this.#codes.pointers()] : [];
+    const pointers = [...this.#codes.pointers()];
+    return pointers.length > 0 && this.#codes.isActive ? pointers : [];
   }
 
   /** Where the code finds the way to this space now. */

@@ -196,7 +196,7 @@ export class Browser {
       },
       report: async ({ spaceId }, state) => {
         states.set(spaceId, state.type);
-        if ('earlier' in state) await this.#person.recovered(code, state.earlier);
+        if ('earlier' in state) await this.#person.recovered(code, state.space.runtime);
       },
     });
     take([...files.keys()]);

@@ -130,7 +130,7 @@ class Neighbours {
 
   async #pair(person: Neighbour, first: Browser): Promise<void> {
     const second = await this.#newBrowser(person.name);
-    await first.add(second);
+    await first.add(second, [...first.spaces.keys()].slice(0, this.#maybe() ? 1 : undefined));
     person.browsers.push(second);
     await first.close();
     await second.close();

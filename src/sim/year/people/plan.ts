@@ -11,7 +11,7 @@ export const episodes = [
   'theft',
   'lossWhileLocking',
 ] as const;
-const episodesPerYear = 5;
+const episodesPerYear = 4;
 
 export interface Episode {
   readonly kind: (typeof episodes)[number];

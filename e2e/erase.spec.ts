@@ -249,12 +249,10 @@ test('[ERASE20] [ERASE21] what was quoted, cached or attached leaves every scree
     await bo.beside('People');
     await ana.page.keyboard.insertText('\nThe door opens with zebraDOOR.');
     await comment(ana, '@Bo zebraNEWS');
-    await ana.page.evaluate(
-      async () =>
-        void (await (
-          await globalThis.peerloom?.session.files?.()
-        )?.add(new Blob(['zebraFILE']), { name: 'zebraNAME.txt' })),
-    );
+    await ana.page.evaluate(async () => {
+      const files = await globalThis.peerloom?.session.files?.();
+      await files?.add(new Blob(['zebraFILE']), { name: 'zebraNAME.txt' });
+    });
     await expect
       .poll(() => bo.page.evaluate(() => JSON.stringify(localStorage)), soon)
       .toContain('zebraNEWS');

@@ -210,6 +210,10 @@ test('[LOCK37] [LOCK40] a stolen founder’s device leaves two spaces in one ste
   };
   const [stolen, choir] = await found(browser, url, 'Ana', 'Choir');
   const [garden, link] = await found(browser, url, 'Bo', 'Garden');
+  for (const one of [stolen, garden])
+    await one.page.evaluate(
+      'peerloom.session.loadMailbox().then(() => peerloom.session.mailbox.setOn(true))',
+    );
   const bo = await Writer.open(garden.page.context(), choir);
   const ana = await Writer.open(stolen.page.context(), link);
   await ana.shows('Garden');

@@ -7,7 +7,7 @@ import { soon } from '../space/spaces.testing.ts';
 import { TestNetwork } from '../space/testing.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { openWorkspace } from './index.ts';
-import { cardFields } from './model/fields.ts';
+import type { cardFields } from './model/fields.ts';
 import { readReview } from './model/review.ts';
 import { eraseAndMeet, hasSecret, options, secret } from '../space/erasure/spaces.testing.ts';
 

@@ -3,7 +3,7 @@ import { html, type TemplateResult } from 'lit';
 import { toHex } from '../../base/bytes.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { kindIn } from '../../space/locks/device-kind.ts';
-import { deviceOf } from '../../space/locks/lock-state.ts';
+import { deviceOf, type PublicKey } from '../../space/locks/lock-state.ts';
 import type { Candidate } from '../../space/locks/locks.ts';
 import { codesAtStake, pairingsOf } from '../../space/locks/removal.ts';
 import type { SpaceLocks } from '../../space/locks/space-locks.ts';
@@ -16,7 +16,6 @@ import {
   stillIn,
 } from '../../space/recovery/lost-device.ts';
 import { isBlank, sendRecord } from '../../space/recovery/person-sync.ts';
-import type { PublicKey } from '../../sync/locks/records.ts';
 import { askFor } from '../../ui/ask.ts';
 import { deviceLabel } from '../locks/names.ts';
 import { words as lockWords } from '../locks/words.ts';

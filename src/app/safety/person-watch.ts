@@ -1,12 +1,11 @@
 /** While a space is open: exchanges the person's record with their other devices, and shows what it asks of them. */
-import { deviceOf } from '../../space/locks/lock-state.ts';
+import { deviceOf, type PublicKey } from '../../space/locks/lock-state.ts';
 import { fingerprintOf } from '../../space/recovery/code.ts';
 import { lossStateOf, stillIn } from '../../space/recovery/lost-device.ts';
 import { fetchRecord, sendRecord } from '../../space/recovery/person-sync.ts';
 import type { Person } from '../../space/recovery/person.ts';
 import type { PersonRecord } from '../../space/recovery/person-record.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import type { PublicKey } from '../../sync/locks/records.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { deviceLabel } from '../locks/names.ts';
 import { legacyCodesOf, ownPerson } from '../people/own-person.ts';

@@ -188,6 +188,8 @@ export const makeCode: Task = async ({ session, spaces, tools, show, report, per
   for (const { spaceId, name } of all) {
     const space = await spaces.open(spaceId);
     await applyAndSend(space);
-    report(spaceId, { name, state: coverageOf(space, code.key) });
+    const update = (): void => report(spaceId, { name, state: coverageOf(space, code.key) });
+    update();
+    if (space.mailbox && !signal.aborted) signal.addEventListener('abort', space.mailbox.subscribe(update));
   }
 };

@@ -1,7 +1,8 @@
 /** What tells a person's devices apart, since they all have the person's name. A device says it of itself. */
-import type { DeviceId } from '../../base/ids.ts';
+import { fromHex } from '../../base/bytes.ts';
+import { deviceIdOf, type DeviceId } from '../../base/ids.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
 import type { Platform } from '../runtime/platform.ts';
-import { deviceOf } from './lock-state.ts';
 import type { Statements } from './statements.ts';
 
 export type DeviceKind = 'phone' | 'computer' | 'device';
@@ -12,4 +13,8 @@ export const readKind = (value: unknown): DeviceKind =>
 export const ownKind = ({ host }: Platform): DeviceKind => (host.traits().isMobile ? 'phone' : 'computer');
 
 export const kindIn = (statements: Statements, device: DeviceId): DeviceKind =>
-  readKind(statements.find({ type: 'device' }).find(({ signer }) => deviceOf(signer) === device)?.body.kind);
+  readKind(
+    statements
+      .find({ type: 'device' })
+      .find(({ signer }) => deviceIdOf(nobleCrypto, fromHex(signer)) === device)?.body.kind,
+  );

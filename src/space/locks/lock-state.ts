@@ -20,6 +20,8 @@ import type { EditingLink, LockInForce, LockState, Offer, LockSigner } from './l
 import type { Statements } from './statements.ts';
 import type { KnownTerms } from './terms.ts';
 
+export type { PublicKey };
+
 export function deviceOf(key: PublicKey): DeviceId {
   return deviceIdOf(nobleCrypto, fromHex(key));
 }

@@ -212,11 +212,7 @@ async function takeOut(
   hadLink: boolean,
 ): Promise<void> {
   const { spaceId, driver } = runtime;
-  let said = '';
-  const say = (state: string): void => {
-    if (state !== said) report(spaceId, { name, state });
-    said = state;
-  };
+  const say = (state: string): void => report(spaceId, { name, state });
   say(words.states.in);
   const refusal = await applyRecord(runtime)
     .then(() => removeLost(runtime, loss, hadLink))

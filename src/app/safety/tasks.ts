@@ -190,6 +190,6 @@ export const makeCode: Task = async ({ session, spaces, tools, show, report, per
     await applyAndSend(space);
     const update = (): void => report(spaceId, { name, state: coverageOf(space, code.key) });
     update();
-    if (space.mailbox && !signal.aborted) signal.addEventListener('abort', space.mailbox.subscribe(update));
+    if (!signal.aborted) signal.addEventListener('abort', space.runtime.driver.subscribe(update));
   }
 };

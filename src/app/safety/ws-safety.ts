@@ -127,7 +127,8 @@ export class WsSafety extends LitElement {
       if (!signal.aborted) this.shown = { title, body };
     };
     const report = (spaceId: SpaceId, line: SpaceLine): void => {
-      if (!signal.aborted) this.lines = new Map(this.lines).set(spaceId, line);
+      if (!signal.aborted && JSON.stringify(this.lines.get(spaceId)) !== JSON.stringify(line))
+        this.lines = new Map(this.lines).set(spaceId, line);
     };
     try {
       void navigator.locks.request(

@@ -232,10 +232,12 @@ test('[LOCK37] [LOCK40] a stolen founder’s device leaves two spaces in one ste
     await on.getByRole('textbox', { name: 'Recovery code or link' }).fill(text);
     await press(on, 'Continue');
   };
+  const gardenUrl = garden.page.url();
   await garden.page.evaluate(() => (location.hash = '#/settings/add/'));
   await enterCode(garden.page, code);
   await reads(garden.page, 'This browser is already in use');
   await press(garden.page, 'Cancel');
+  await garden.page.goto(gardenUrl);
 
   const page = await (
     await browser.newContext({

@@ -33,6 +33,7 @@ class WsQuestion extends LitElement {
       }
       .fields > label.tick {
         flex-direction: row;
+        gap: 10px;
       }
       .fields .tick input {
         min-height: 0;

@@ -31,6 +31,10 @@ class WsQuestion extends LitElement {
       .fields > .half {
         flex-basis: 40%;
       }
+      .fields > label.tick {
+        flex-direction: row;
+        gap: 10px;
+      }
       .fields .tick input {
         min-height: 0;
       }

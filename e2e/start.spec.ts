@@ -62,6 +62,11 @@ test('it serves app and signaling on PORT, prints the addresses and ends with Ct
     const url = `http://localhost:${String(port)}`;
     expect(started.said).toContain(`On this computer:  ${url}\n`);
     expect(started.said).toContain('npm start -- --tls CERT KEY');
+    expect(started.said).toMatch(/Mailboxes for this computer only .* --no-mailboxes/);
+    const statusOf = async (headers = {}) =>
+      (await fetch(`${url}/mailbox`, { method: 'POST', headers })).status;
+    // 400: the mailboxes have read the empty request. 204: there are none.
+    expect([await statusOf(), await statusOf({ 'x-forwarded-for': '192.0.2.7' })]).toEqual([400, 204]);
     const ana = await Writer.open(context, url);
     await ana.type('Here.');
     await expect.poll(async () => (await ana.status()).signaling).toBe('connected');

@@ -8,9 +8,15 @@
  * is shipped.
  */
 import { readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import process from 'node:process';
-import { probeAddress, readOptions, usage, version } from '../signaling-server/options.mjs';
+import {
+  localMailboxesVariable,
+  probeAddress,
+  readOptions,
+  usage,
+  version,
+} from '../signaling-server/options.mjs';
 import { isWithoutTools, runBuilt } from './built.mjs';
 import { binOf, ROOT, run } from './run.mjs';
 import { ensureInstalled, nodeTooOld } from './setup.mjs';
@@ -20,7 +26,7 @@ import { endWithNpm } from './with-npm.mjs';
 const SERVER = join('signaling-server', 'main.ts');
 /** What the build reads. */
 const INPUTS = [
-  ...['src', 'index.html', 'lab.html', 'public', 'docs/guides/groups.md'],
+  ...['src', 'index.html', 'lab.html', 'guest.html', 'public', 'docs/guides/groups.md'],
   ...['vite.config.ts', 'lab.config.ts', 'scripts/build', 'tsconfig.json', 'package-lock.json'],
 ];
 /** Never built: changing a test must not rebuild the app. */
@@ -41,6 +47,9 @@ async function start() {
   const taken = asked.value.staticDir === undefined && (await probeAddress(asked.value));
   if (taken) throw new Error(taken);
 
+  // In a clone the `peerloom` command comes here too, and offers no mailboxes unless told to.
+  if (basename(process.argv[1]) === 'start.mjs')
+    process.env[localMailboxesVariable] ??= join(ROOT, '.mailboxes');
   // The server reads its own command line.
   process.argv.splice(1, Infinity, join(ROOT, SERVER), ...serverArgs);
   if (isWithoutTools() && !dev) {

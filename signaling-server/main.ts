@@ -112,10 +112,17 @@ class MailboxesUnusable extends Error {
 }
 
 /** What `--mailboxes` asks for. Most servers keep none, and load none of this code. */
-function mailboxesOf({ mailboxDir }: ServerOptions): Pick<SignalingServerOptions, 'openMailboxes'> {
+function mailboxesOf({
+  mailboxDir,
+  areMailboxesLocal,
+}: ServerOptions): Pick<SignalingServerOptions, 'openMailboxes'> {
   if (mailboxDir === undefined) return {};
   return {
     openMailboxes: async parts => {
+      if (areMailboxesLocal) {
+        const { openLocalMailboxes } = await import('./mailboxes/local.ts');
+        return openLocalMailboxes(mailboxDir, parts);
+      }
       const { Mailboxes } = await import('./mailboxes/mailboxes.ts');
       return Mailboxes.open(mailboxDir, parts).catch((cause: unknown) => {
         const message = `--mailboxes: can’t keep mailboxes in ${mailboxDir}: ${errorMessage(cause)}`;
@@ -153,7 +160,7 @@ async function keepSpaces(server: SignalingServer, { keep: links, dataDir, files
   }
 }
 
-function greeting(server: SignalingServer, { host, mailboxDir }: ServerOptions): string[] {
+function greeting(server: SignalingServer, { host, mailboxDir, areMailboxesLocal }: ServerOptions): string[] {
   const scheme = server.tls ? 'https' : 'http';
   const at = (address: string): string =>
     `${scheme}://${address.includes(':') ? `[${address}]` : address}:${String(server.port)}`;
@@ -166,7 +173,13 @@ function greeting(server: SignalingServer, { host, mailboxDir }: ServerOptions):
       'Other devices need https. Without it, browsers allow no encryption and no storage:',
       `  ${command} --tls CERT KEY`,
     );
-  if (mailboxDir !== undefined) lines.push('', `Mailboxes are kept in ${mailboxDir}.`);
+  if (mailboxDir !== undefined && server.hasMailboxes)
+    lines.push(
+      '',
+      areMailboxesLocal
+        ? `Mailboxes for this computer only are kept in ${mailboxDir}. --no-mailboxes turns them off.`
+        : `Mailboxes are kept in ${mailboxDir}.`,
+    );
   if (server.stunFailure !== undefined)
     lines.push('', `STUN is off: UDP port ${server.port} isn’t available (${server.stunFailure}).`);
   return [...lines, '', 'Stop it with Ctrl+C.'];

@@ -26,6 +26,7 @@ import { defaultLimits } from './limits.mjs';
  * @property {readonly string[]} [nats] Servers of one NATS cluster, with credentials if it asks for any.
  * @property {string} [staticDir] Write the app into this folder, and serve nothing.
  * @property {string} [mailboxDir] Keep mailboxes in this folder.
+ * @property {true} [areMailboxesLocal] They serve only this computer.
  * @property {Partial<import('./limits.mjs').ServerLimits>} limits
  * @property {readonly string[]} keep Links of spaces to keep a copy of.
  * @property {string} dataDir
@@ -50,6 +51,7 @@ To test a node of a distributed systems course instead, see peerloom check --hel
   --tls CERT KEY          serve https with these two PEM files; other devices need it
   --mailboxes DIR         offer mailboxes, in this folder: encrypted changes wait there for people who aren't
                           online together. You can't read them. Each space switches its own on, in Share
+  --no-mailboxes          offer no mailboxes. A plain npm start offers small ones, to this computer only
   --keep LINK             keep a copy of this space here, so that people get changes while nobody else is
                           online; repeat it for more spaces. Anyone who can read the link can read the space
   --data DIR              the folder for these copies; .peerloom in your home folder by default
@@ -90,6 +92,7 @@ const inEnvironment = {
   'no-stun': 'flag',
   'no-y-webrtc': 'flag',
   'no-relay': 'flag',
+  'no-mailboxes': 'flag',
   tls: 2,
   turn: 2,
   keep: 1,
@@ -99,6 +102,12 @@ const inEnvironment = {
   nats: 1,
   limit: 1,
 };
+
+/** How scripts/start.mjs names the folder of a plain `npm start`'s mailboxes to the server. */
+export const localMailboxesVariable = 'PEERLOOM_LOCAL_MAILBOXES';
+const localMailboxLimits = { mailboxMegabytes: 32, mailboxFileMegabytes: 5, mailboxMegabytesInAll: 128 };
+/** Every other option is a host's, or decides about mailboxes itself. */
+const plainOptions = ['--port', '--limit'];
 
 const DEFAULT_PORT = 8080;
 
@@ -153,7 +162,9 @@ export function readOptions(args, env) {
   };
 
   const left = [...argsOf(env), ...args.flatMap(arg => /^(--[a-z-]+)=(.*)$/s.exec(arg)?.slice(1) ?? [arg])];
+  let isPlain = true;
   for (let flag = left.shift(); flag !== undefined; flag = left.shift()) {
+    isPlain &&= plainOptions.includes(flag);
     if (flag === '--port') {
       const port = left.shift() ?? '';
       if (!isPort(port)) return refuse('--port needs a number from 0 to 65535.');
@@ -173,6 +184,8 @@ export function readOptions(args, env) {
       const folder = left.shift() ?? '';
       if (folder === '' || folder.startsWith('--')) return refuse('--mailboxes needs a folder.');
       value.mailboxDir = folder;
+    } else if (flag === '--no-mailboxes') {
+      delete value.mailboxDir;
     } else if (flag === '--static') {
       const folder = left.shift() ?? '';
       if (folder === '' || folder.startsWith('--')) return refuse('--static needs a folder.');
@@ -249,6 +262,11 @@ export function readOptions(args, env) {
   }
   if (value.staticDir !== undefined && value.also.length === 0)
     return refuse('--static needs a server at which its pages meet: --also wss://loom.example.net.');
+  if (isPlain && env[localMailboxesVariable]) {
+    value.mailboxDir = env[localMailboxesVariable];
+    value.areMailboxesLocal = true;
+    value.limits = { ...localMailboxLimits, ...value.limits };
+  }
   return { ok: true, value };
 }
 

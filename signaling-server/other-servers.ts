@@ -36,7 +36,7 @@ export class OtherServers {
 
   /** What tells the served file from the one on the disk; empty if they are the same. */
   tagOf(name: string): string {
-    return this.#urls !== '' && (name === 'index.html' || name === 'sw.js') ? this.#tag : '';
+    return this.#urls !== '' && ['index.html', 'guest.html', 'sw.js'].includes(name) ? this.#tag : '';
   }
 
   /** The file as it is served. */
@@ -44,7 +44,7 @@ export class OtherServers {
     if (this.tagOf(name) === '') return file;
     const text = file.toString();
     return Buffer.from(
-      name === 'index.html'
+      name.endsWith('.html')
         ? text
             .replace(PLACE, `$1${this.#urls}$2${this.#mark}`)
             .replace(POLICY, `$& ${this.sources.join(' ')}`)

@@ -70,7 +70,7 @@ export interface SignalingServerOptions {
   /** Shares rooms and topics with other processes (nats/cluster.ts). */
   readonly createCluster?: (parts: ClusterParts) => Cluster;
   /** Keeps mailboxes (mailboxes/mailboxes.ts). */
-  readonly openMailboxes?: (parts: MailboxParts) => Promise<MailboxHost>;
+  readonly openMailboxes?: (parts: MailboxParts) => Promise<MailboxHost | undefined>;
   /** Hears what is wrong in front of the server, as sentences for its operator. */
   readonly warn?: (line: string) => void;
   /** Changes to the table of limits. */
@@ -100,6 +100,7 @@ export interface MailboxHost {
 }
 
 export interface SignalingServer {
+  readonly hasMailboxes: boolean;
   readonly port: number;
   readonly tls: boolean;
   /** Why there is no STUN although there should be: Node's code, such as EADDRINUSE. */
@@ -312,7 +313,16 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     for (const holding of [http, pinging, stun]) holding?.unref();
   };
   const close = (): Promise<void> => (closing ??= drain());
-  return { port: at.port, tls, stunFailure, metrics, unref, openInside, close };
+  return {
+    port: at.port,
+    tls,
+    stunFailure,
+    metrics,
+    unref,
+    openInside,
+    close,
+    hasMailboxes: mailboxes !== undefined,
+  };
 }
 
 const closeGraceMs = 200;

@@ -7,7 +7,7 @@ import { basename, join, resolve } from 'node:path';
 import { OtherServers } from './other-servers.ts';
 
 /** In this order, and after all else: a folder that is being served never names a missing file. */
-const lastFiles = ['index.html', 'sw.js'];
+const lastFiles = ['guest.html', 'index.html', 'sw.js'];
 
 /**
  * Rejects with a sentence. An earlier version in the folder is replaced; its scripts stay, since open
@@ -25,6 +25,7 @@ export async function writeStaticFolder(
     throw new Error(`--static: ${resolve(folder)} holds other files. Name a new or an empty folder.`);
   const also = new OtherServers(servers, { isStatic: true });
   await cp(distDir, folder, { recursive: true, filter: path => !lastFiles.includes(basename(path)) });
-  for (const name of lastFiles)
+  const built = await readdir(distDir);
+  for (const name of lastFiles.filter(one => built.includes(one)))
     await writeFile(join(folder, name), also.into(name, await readFile(join(distDir, name))));
 }

@@ -43,6 +43,8 @@ test('a series is corrected, printed and deleted, and a tie is settled', async (
   await ana.book('East, Sat 27 Mar');
   await choose(page, /^East, Sat 27 Mar.*more/, 'Edit…');
   await page.getByLabel('From', { exact: true }).fill('17:00');
+  await expect(page.getByLabel('To', { exact: true })).toHaveValue('19:00');
+  await page.getByLabel('To', { exact: true }).fill('20:00');
   await page.getByRole('spinbutton', { name: 'Places' }).fill('4');
   await page.getByRole('radio', { name: /following Saturday/ }).check();
   await look(page, 'edit');
@@ -195,4 +197,39 @@ test('a slot that is moved onto an hour which someone else has added and booked 
   await add(bo, '18:00-20:00');
   await button(bo.page, /^Book .*18:00/).click();
   await expect(bo.bookable('Confirmed')).toContainText('18:00');
+});
+
+test('overlapping slots are pointed out, and a monthly date follows its first day', async ({
+  browser,
+  server,
+}) => {
+  const ana = new Booker(await Writer.open(await browser.newContext(options), server.url, 'Ana'), 'Ana');
+  const { page } = ana;
+  await ana.makeSheet('Hall');
+  for (const hours of ['18:00–19:00', '19:00–20:00']) {
+    await ana.offer(`Court 2 3 April 2038 ${hours}`);
+    await button(page, 'Add 1 date').click();
+    await ana.book(`Court 2, Sat 3 Apr 2038, ${hours}`);
+  }
+  await choose(page, /18:00–.*more/, 'Edit…');
+  await page.getByLabel('From', { exact: true }).fill('19:30');
+  await expect(page.getByRole('dialog')).toContainText(/19:30–20:30[^]*overlaps/);
+  await look(page, 'overlap');
+  await button(page, 'Save').click();
+  await button(page, 'Change it anyway').click();
+  await expect(page.getByText(/^Overlaps .* which is booked by Ana/)).toHaveCount(2);
+
+  await button(page, /^Add dates/)
+    .first()
+    .click();
+  await page.getByLabel('Repeat').check();
+  for (const [day, name] of [
+    ['2038-04-06', 'first Tuesday'],
+    ['2038-04-14', 'second Wednesday'],
+  ] as const) {
+    await page.getByLabel('First day').fill(day);
+    await page.getByLabel('How often').selectOption({ label: `Monthly on the ${name}` });
+  }
+  await page.getByLabel('Last day').fill('2038-05-31');
+  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([/Wed.*14/, /Wed.*12/]);
 });

@@ -95,3 +95,7 @@ export const compactionNote = '10e'.padEnd(32, '0') as DocumentId;
 export function newDocumentId(random: Uint8Array): DocumentId {
   return toHex(random.subarray(0, idBytes)) as DocumentId;
 }
+
+/** How the id of somebody who answers by a guest link begins. It stands where a device's id would. */
+export const guestIdPrefix = '9e579e57';
+export const isGuestId = (id: string): boolean => id.startsWith(guestIdPrefix) && isId(id);

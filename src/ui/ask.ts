@@ -16,6 +16,8 @@ export interface Question {
 
 /** Returns what is wrong with the fields. The dialog then stays open. */
 type Check = (form: FormData) => string | undefined;
+/** Returns sentences about what saving would do. They are shown as the person types. */
+type Preview = (form: FormData) => readonly string[];
 
 @customElement('ws-question')
 class WsQuestion extends LitElement {
@@ -42,6 +44,10 @@ class WsQuestion extends LitElement {
         color: var(--thread);
         font: inherit;
       }
+      [role='status'] p {
+        margin-top: 12px;
+        font-size: 14px;
+      }
       [role='alert'] {
         margin-top: 12px;
         color: var(--broken);
@@ -55,6 +61,8 @@ class WsQuestion extends LitElement {
   @property({ attribute: false }) question: Question | undefined;
   @property({ attribute: false }) fields: TemplateResult | undefined;
   check: Check | undefined;
+  preview: Preview | undefined;
+  @state() private previewed: readonly string[] = [];
   @state() private problem: string | undefined;
   answered: (form: FormData | undefined) => void = () => undefined;
 
@@ -77,12 +85,16 @@ class WsQuestion extends LitElement {
       <p id="text">${text}</p>
       <form
         method="dialog"
+        @input=${({ currentTarget }: Event) => {
+          this.previewed = this.preview?.(new FormData(currentTarget as HTMLFormElement)) ?? [];
+        }}
         @submit=${(event: SubmitEvent) => {
           this.problem = this.check?.(new FormData(event.currentTarget as HTMLFormElement));
           if (this.problem !== undefined) event.preventDefault();
         }}
       >
         ${this.fields && html`<div class="fields">${this.fields}</div>`}
+        ${this.preview && html`<div role="status">${this.previewed.map(line => html`<p>${line}</p>`)}</div>`}
         ${this.problem && html`<p role="alert">${this.problem}</p>`}
         <div class="choices">
           <button
@@ -112,11 +124,13 @@ export function askFor(
   question: Question,
   fields?: TemplateResult,
   check?: Check,
+  preview?: Preview,
 ): Promise<FormData | undefined> {
   const element = new WsQuestion();
   element.question = question;
   element.fields = fields;
   element.check = check;
+  element.preview = preview;
   document.body.append(element);
   return new Promise(resolve => {
     element.answered = form => {

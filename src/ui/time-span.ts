@@ -136,10 +136,12 @@ export function decodeSpan(value: Value | undefined, title: string): Dated | und
 export const byTime = (a: { readonly when?: TimeSpan | undefined }, b: typeof a): number =>
   (a.when?.startMs ?? -1) - (b.when?.startMs ?? -1);
 
+const thingOf = (label: string): string => label.normalize('NFKC').toLowerCase().replace(/\s/g, '');
+
 /** Equal for the same thing at the same time, in whichever zone each was added. */
 export function identityOf({ startMs, endMs, zone, isAllDay, label }: Dated): string {
   const times = isAllDay ? [startMs, endMs].map(atMs => wallTime(atMs, zone).date) : [startMs, endMs];
-  return [...times, label.normalize('NFKC').toLowerCase().replace(/\s/g, '')].join();
+  return [...times, thingOf(label)].join();
 }
 
 /** Groups duplicates: dated items with one identity. Every other item is a group of its own. */
@@ -152,4 +154,21 @@ export function groupDuplicates<T extends { readonly when?: Dated | undefined }>
     if (groups.get(identity)?.push(item) === undefined) groups.set(identity, [item]);
   }
   return [...groups.values()];
+}
+
+/** The pairs that offer one thing at times that overlap. Duplicates are left to `groupDuplicates`. */
+export function overlapsAmong<T>(items: readonly T[], whenOf: (item: T) => Dated | undefined): [T, T][] {
+  const dated = items.flatMap(item => {
+    const when = whenOf(item);
+    return when ? { item, when } : [];
+  });
+  const running = new Map<string, typeof dated>();
+  return dated.sort(byTime).flatMap(next => {
+    const thing = thingOf(next.when.label);
+    const open = running.get(thing)?.filter(({ when }) => when.endMs > next.when.startMs) ?? [];
+    running.set(thing, [...open, next]);
+    return open
+      .filter(({ when }) => when.startMs !== next.when.startMs || when.endMs !== next.when.endMs)
+      .map(({ item }): [T, T] => [item, next.item]);
+  });
 }

@@ -6,7 +6,16 @@ import { cardFields, columnsOf, describe } from '../model/fields.ts';
 
 const { Note, Comments, Tags: _tags, People: _people, ...stateFields } = cardFields;
 
-export function boardAsMarkdown(name: string, { columns }: Board): string {
+/** A link to a file, a picture or a document. Its address means nothing on paper. */
+const internalLink = /!?\[((?:\\.|[^[\]\\])*)\]\(<?peerloom:[^)\n]*\)/g;
+
+/** With the names of files and documents in place of the links to them. */
+export const boardAsPaper = (name: string, board: Board): string =>
+  boardAsMarkdown(name, board, text =>
+    text.replace(internalLink, (_, label: string) => label.replace(/\\(.)/g, '$1')),
+  );
+
+export function boardAsMarkdown(name: string, { columns }: Board, shown = (text: string) => text): string {
   const lines = [`# ${literal(name)}`];
   for (const { title, cards } of columns) {
     lines.push('', `## ${literal(title) || 'Untitled column'}`, '');
@@ -21,7 +30,7 @@ export function boardAsMarkdown(name: string, { columns }: Board): string {
       if (text.trim() === '') continue;
       lines.push('');
       // A note may have many thousand lines.
-      for (const line of literalLines(text)) lines.push(line === '' ? '' : `  ${line}`);
+      for (const line of literalLines(shown(text))) lines.push(line === '' ? '' : `  ${line}`);
     }
   }
   return `${lines.join('\n')}\n`;

@@ -3,7 +3,7 @@
  * difference from the present title, even if the person who renamed it had not yet seen the
  * booking, or used an older version.
  */
-import type { DeviceId } from '../../base/ids.ts';
+import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { cleanTitle, keyOf } from '../../ui/values.ts';
@@ -62,16 +62,18 @@ export const notices = {
     `renamed ${quoted(from)}${agreedTo(verb)} It is now ${quoted(to)}.`,
   changed: (from: string, to: string, verb?: string): string =>
     `changed ${quoted(from)}${agreedTo(verb)} It is now ${quoted(to)}.`,
+  moved: (from: string, to: string, verb?: string): string =>
+    `moved ${quoted(from)}${agreedTo(verb)} It is now ${quoted(to)}. Please answer again.`,
   deleted: (title: string, verb?: string): string => `deleted ${quoted(title)}${agreedTo(verb)}`,
   restored: (title: string, verb?: string): string => `restored ${quoted(title)}${agreedTo(verb)}`,
 };
 
-/** Leaves a notice in Review for each of the parties' devices. */
+/** Leaves a notice in Review for each of the parties' devices. Guests see the change on their own page. */
 export function notifyParties(
   catalogue: Document,
   parties: readonly Party[],
   notice: { readonly target: Target; readonly author: DeviceId; readonly text: string },
 ): void {
-  for (const to of new Set(parties.map(({ deviceId }) => deviceId)))
+  for (const to of new Set(parties.map(({ deviceId }) => deviceId).filter(id => !isGuestId(id))))
     addToReview(catalogue, { ...notice, key: `${targetKey(notice.target)} ${to}`, type: 'notice', to });
 }

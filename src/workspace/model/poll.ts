@@ -52,6 +52,9 @@ export interface Poll {
   readonly undecided: readonly Ballot[];
 }
 
+export const isDatePoll = ({ by, several, answers }: Poll): boolean =>
+  by === 'votes' && several && answers.some(({ when }) => when !== undefined);
+
 export interface Ballot {
   readonly voter: PersonRef;
   /** The keys of the chosen answers, deleted ones included. */

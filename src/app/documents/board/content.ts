@@ -17,7 +17,7 @@ import {
 } from '../../../workspace/model/board.ts';
 import { directoryOf, selfOf } from '../../people/directory.ts';
 import { contextOf } from './items.ts';
-import { boardAsMarkdown, boardTables } from '../../../workspace/export/board-export.ts';
+import { boardAsMarkdown, boardAsPaper, boardTables } from '../../../workspace/export/board-export.ts';
 import { cardFields, searchable } from '../../../workspace/model/fields.ts';
 import { dueOf } from './card-face.ts';
 import type { Upcoming } from '../kind.ts';
@@ -48,6 +48,9 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): v
 export function asMarkdown(session: SpaceSession, documentId: DocumentId, title: string): string {
   return boardAsMarkdown(title, boardOf(session, documentId));
 }
+
+export const asPaper = (session: SpaceSession, documentId: DocumentId, title: string): string =>
+  boardAsPaper(title, boardOf(session, documentId));
 
 export const asTables = (session: SpaceSession, documentId: DocumentId): readonly Table[] =>
   boardTables(boardOf(session, documentId));

@@ -135,6 +135,17 @@ function readMoves(session: SpaceSession): Move[] {
     });
 }
 
+/** The card itself or, after any number of moves, its copy. Undefined if neither is on a board. */
+export function followMoves(session: SpaceSession, card: CardRef): CardRef | undefined {
+  const reached = new Map([[nameOf(card), card]]);
+  // The loop also visits what it adds.
+  for (const [name, one] of reached) {
+    if (isLive(treeOf(session, one), one.id)) return one;
+    for (const { from, to } of readMoves(session)) if (nameOf(from) === name) reached.set(nameOf(to), to);
+  }
+  return undefined;
+}
+
 /** Deletes the doubles that concurrent moves have left. A card that a person has restored stays. */
 export function repairMoves(session: SpaceSession): void {
   const moves = readMoves(session).sort((a, b) => (nameOf(a.to) < nameOf(b.to) ? -1 : 1));

@@ -16,6 +16,7 @@ import {
 import { whenOf } from '../../../ui/when.ts';
 import { labelOf } from './selection.ts';
 import { isOpen } from '../../../workspace/model/sheet.ts';
+import { overlapsAmong } from '../../../ui/time-span.ts';
 
 /** Whose a place is. */
 export interface Owner {
@@ -66,10 +67,16 @@ export class Wishes {
   /** By what they are for, the earliest first. */
   readonly #of = new Map<string, Wish[]>();
   readonly #bookables: ReadonlyMap<string, Bookable>;
+  /** By resource. */
+  readonly #overlapping = new Map<string, Bookable[]>();
 
   constructor({ wishes, bookables, deleted }: BookingSheet, ours: readonly DeviceId[] = []) {
     this.#bookables = new Map([...bookables, ...deleted].map(one => [one.resource, one]));
     this.#ours = ours;
+    for (const [a, b] of overlapsAmong(bookables, ({ when }) => when)) {
+      this.#overlapping.set(a.resource, [...this.overlapping(a), b]);
+      this.#overlapping.set(b.resource, [...this.overlapping(b), a]);
+    }
     for (const wish of wishes.toSorted(earlier)) {
       this.#named.set(wish.name, wish);
       const alike = this.#of.get(wish.resource);
@@ -109,6 +116,11 @@ export class Wishes {
       .flatMap(duplicate =>
         [...this.confirmedOf(duplicate, group).values()].flatMap(name => this.whoOf(name) ?? []),
       );
+  }
+
+  /** The slots of the same name whose time overlaps. The group decides each by itself, so all can be confirmed. */
+  overlapping({ resource }: Bookable): readonly Bookable[] {
+    return this.#overlapping.get(resource) ?? [];
   }
 
   /** Since when someone waits for an answer. */

@@ -83,6 +83,8 @@ export const words = {
     `“${title}” needs at least ${countOf(places, 'place')} for those who have booked or asked${kept === 0 ? '' : `, with ${String(kept)} kept for people to sign up offline`}.`,
   overbooked: (count: number): string =>
     `Overbooked by ${String(count)}: places were taken away while people were booking.`,
+  overlap: (title: string, names: string): string =>
+    `Overlaps “${title}”${names === '' ? '' : `, which is booked by ${names}`}.`,
   clash: (names: string): string =>
     `Clash: this time was added twice, and is also booked by ${names}. One of you should cancel.`,
   states: { confirmed: 'Confirmed', requested: 'Requested', waiting: 'On the waiting list' },

@@ -59,6 +59,7 @@ import '../../../ui/ws-menu.ts';
 import { editItems } from '../dates/dates.ts';
 import { placesOf } from './places.ts';
 import { askSlots } from './add-slots.ts';
+import { shownTitle } from '../dates/local-dates.ts';
 
 const acts: Readonly<Record<WishWords['actions'][number], (document: Document, wish: string) => void>> = {
   confirm: confirmWish,
@@ -208,6 +209,7 @@ export class WsBookings extends DocumentScreen {
               item: bookable,
               items: this.#sheet.bookables,
               nameLabel: words.bookable,
+              warnsOfOverlap: true,
               places: placesOf(this.editing, bookable, this.#wishes),
             },
             () => void this.rename(bookable.id),
@@ -364,7 +366,17 @@ export class WsBookings extends DocumentScreen {
     ).concat(
       clashing.length > 0 ? words.clash(listed(clashing)) : [],
       over > 0 ? words.overbooked(over) : [],
+      bookable ? this.#overlaps(bookable) : [],
     );
+  }
+  #overlaps(bookable: Bookable): string[] {
+    const wishes = this.#wishes;
+    return wishes.overlapping(bookable).flatMap(other => {
+      const names = [...wishes.confirmedOf(other, this.group).values()].flatMap(
+        name => wishes.whoOf(name) ?? [],
+      );
+      return names.length > 0 || this.isOrganising ? words.overlap(shownTitle(other), listed(names)) : [];
+    });
   }
 
   override render(): TemplateResult {

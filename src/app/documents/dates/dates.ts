@@ -17,7 +17,7 @@ const datePattern = new RegExp(
 
 /** A cheap test for text that may name dates, so that other text loads nothing and waits for nothing. */
 export const mayBeDates = (lines: readonly string[]): boolean =>
-  (lines.length === 1 && /\bevery \w/i.test(lines[0] ?? '')) ||
+  (lines.length === 1 && /\bevery \w|\bmonth(?:ly)?\b/i.test(lines[0] ?? '')) ||
   2 * lines.filter(line => datePattern.test(line)).length >= lines.length;
 
 export function reportUnloaded(host: HTMLElement, error: unknown): void {

@@ -2,12 +2,20 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { askFor, ask } from '../../../ui/ask.ts';
 import { countOf } from '../../../ui/quantities.ts';
-import { datedTitle, encodeSpan, identityOf, wallTime, type Dated } from '../../../ui/time-span.ts';
+import {
+  datedTitle,
+  encodeSpan,
+  identityOf,
+  overlapsAmong,
+  wallTime,
+  type Dated,
+} from '../../../ui/time-span.ts';
 import { cleanTitle } from '../../../ui/values.ts';
 import type { Editing } from '../editing.ts';
 import { scopesOf, type Scheduled } from './scopes.ts';
 import { DateError, movedAlike, spanOver } from './series.ts';
 import { words as all } from './words.ts';
+import { shownTitle } from './local-dates.ts';
 
 const words = all.edit;
 
@@ -18,6 +26,9 @@ export interface EditRequest<Item extends Scheduled> {
   readonly items: readonly Item[];
   readonly nameLabel: string;
   readonly isNameOnly?: boolean;
+  readonly warnsOfOverlap?: boolean;
+  /** Gives an item another time, if what people said about the old one must not carry over. */
+  readonly move?: (item: Item, when: Dated) => void;
   readonly places?: {
     readonly now: number;
     readonly max: number;
@@ -52,12 +63,27 @@ function formOf({ startMs, endMs, zone, isAllDay }: Dated) {
   };
 }
 
+/** Returns a listener that moves To along with From, until the person changes To. */
+function keepingLength({ from, to, endDay }: ReturnType<typeof formOf>): (event: Event) => void {
+  const msOf = (time: string): number => Date.parse(`2000-01-02T${time}Z`);
+  let follows = from !== '' && endDay === '';
+  return ({ currentTarget }) => {
+    const { name, value, form } = currentTarget as HTMLInputElement;
+    follows &&= name !== 'to';
+    if (!follows || name !== 'from' || value === '') return;
+    const end = form?.elements.namedItem('to') as HTMLInputElement;
+    end.value = new Date(msOf(value) + msOf(to) - msOf(from)).toISOString().slice(11, 16);
+  };
+}
+
 export async function editItem<Item extends Scheduled>({
   editing,
   item,
   items,
   nameLabel,
   isNameOnly = false,
+  warnsOfOverlap = false,
+  move,
   places,
 }: EditRequest<Item>): Promise<void> {
   const { when } = item;
@@ -88,9 +114,42 @@ export async function editItem<Item extends Scheduled>({
       return { before: one, after: { ...one, title, when: moved }, count };
     });
   };
+  type Change = ReturnType<typeof changesOf>[number];
+  const overlapsOf = (changes: readonly Change[]): string[] => {
+    if (!warnsOfOverlap) return [];
+    const changed = new Map<Scheduled, Scheduled>(
+      changes.flatMap(({ before, after }) => (before.title === after.title ? [] : [[before, after]])),
+    );
+    const titleOf = (one: Scheduled): string => shownTitle(changed.get(one) ?? one);
+    return overlapsAmong(items, one => (changed.get(one) ?? one).when)
+      .filter(pair => pair.some(one => changed.has(one)))
+      .map(([a, b]) => all.overlap(titleOf(a), titleOf(b)));
+  };
+  const previewOf = (form: FormData): string[] => {
+    try {
+      const changes = changesOf(form);
+      const to = form.get('to') as string;
+      const isOvernight = form.get('endDay') === '' && to > '00:00' && to <= (form.get('from') as string);
+      return [
+        ...changes.slice(0, 1).map(({ after }) => after.title),
+        ...(isOvernight ? [all.overnight] : []),
+        ...overlapsOf(changes).slice(0, 1),
+      ];
+    } catch (error) {
+      // Saving reports it. A form that is being filled in is often wrong for a moment.
+      if (error instanceof DateError) return [];
+      throw error;
+    }
+  };
+  const onInput = times && keepingLength(times);
   const input = (name: 'date' | 'endDay' | 'from' | 'to', type: string) =>
     html`<label class="half"
-      >${all[name]}<input name=${name} type=${type} ?required=${name === 'date'} value=${times?.[name] ?? ''}
+      >${all[name]}<input
+        name=${name}
+        type=${type}
+        @input=${onInput}
+        ?required=${name === 'date'}
+        value=${times?.[name] ?? ''}
     /></label>`;
   const form = await askFor(
     { ...words.question, text: item.title },
@@ -109,24 +168,24 @@ export async function editItem<Item extends Scheduled>({
         throw error;
       }
     },
+    times && previewOf,
   );
   if (form === undefined) return;
   const changes = changesOf(form);
   const retitled = changes.filter(({ before, after }) => before.title !== after.title);
-  if (
-    !(await ask(
-      editing.question(
-        retitled.map(({ before }) => before.id),
-        words.sure,
-      ),
-    ))
-  )
-    return;
+  const [overlap] = overlapsOf(changes);
+  const isMove = ({ before, after }: Change): boolean =>
+    move !== undefined &&
+    (before.when?.startMs !== after.when?.startMs || before.when?.endMs !== after.when?.endMs);
+  const ids = retitled.map(({ before }) => before.id);
+  if (overlap !== undefined && !(await ask({ ...words.overlap, text: overlap }))) return;
+  if (!(await ask(editing.question(ids, retitled.some(isMove) ? words.move : words.sure)))) return;
   editing.asOneStep(() => {
-    for (const {
-      after: { id, duplicates = [], title, when: moved },
-    } of retitled)
-      for (const node of [id, ...duplicates]) editing.retitle(node, title, moved && encodeSpan(moved));
+    for (const change of retitled) {
+      const { id, duplicates = [], title, when: moved } = change.after;
+      if (moved && isMove(change)) move?.(change.before, moved);
+      else for (const node of [id, ...duplicates]) editing.retitle(node, title, moved && encodeSpan(moved));
+    }
     for (const { after, count } of changes) if (count !== undefined) places?.set(after, count);
   });
 }

@@ -37,6 +37,34 @@ export const normalised = (line: string): string =>
 export const tidy = (rest: string): string =>
   rest.replace(/\s+/g, ' ').replace(/^[ ,.:;·-]+|[ ,.:;·-]+$/g, '');
 
+/**
+ * Numbers that chrono takes into a date with a named month: it reads
+ * "3 April 12 people" as the year 2012. Each pattern matches only that number, in the text of a date.
+ */
+const strayNumbers = [
+  /(?<=\d\D*\p{L}{3}[.,]* (?:- )?)(?<!(?:-|\b(?:to|until|till|through)) ?\p{L}*\.? (?<!\d \p{L}+ - ))(?:\d{1,3}|[3-8]\d{3})(?=\W*$)/u,
+  /(?<=\p{L}{3}\.? \d\d?(?:st|nd|rd|th)?,? )(?:\d{1,3}|[3-8]\d{3})(?=[\W\d]*$)(?!\d)/u,
+];
+/** A number beside a date that is whole without it. chrono would take it for a day or an hour. */
+const besideWholeDate = [
+  /(?<![\d/.:-])\d\d?(?=,? \d\d?(?:\.|st|nd|rd|th|er)? \p{L})(?<!\b(?:jan|feb|mar|apr|may|june?|july?|aug|sept?|oct|nov|dec|\w+uary|march|april|august|\w+[mo]ber)\.? \d+)/iu,
+  /(?<=\p{L} )\d\d?(?= (?!until|till|through)\p{L}{3,} \d\d?,? \d{4})/u,
+  /(?<=\d.*[ /.]\d{4},? |\d{4}-\d+-\d+,? )\d{1,3}(?= |$)/,
+];
+/** Hides digits from chrono as full-width ones, which `normalize` turns back. */
+const hideDigits = (digits: string): string =>
+  digits.replace(/\d/g, digit => String.fromCharCode(0xff10 + Number(digit)));
+
+/** A number or range right after the name may belong to it, as in "Court 1 - 3 April" or "Room 12 April 3". */
+function doubtfulNumberIn(line: string, label: string): string | undefined {
+  const doubtful =
+    /(\p{L}+) (\d\d? ?- ?\d\d?(?= )|\d\d?(?= \p{L}{3,} \d\d?(?: |,|$)(?!-|to\b|uhr|[ap]m)))/giu;
+  const parts = label.split(' ');
+  return [...normalised(line).matchAll(doubtful)].find(
+    ([text, word = '']) => parts.includes(word) && !label.includes(text),
+  )?.[2];
+}
+
 export interface Days {
   readonly first: Temporal.PlainDate;
   readonly last: Temporal.PlainDate;
@@ -54,7 +82,10 @@ export function daysIn(
   unit: 'day' | 'month' = 'day',
 ): Days | undefined {
   const isDotted = /\b\d\d?\.\d\d?\./.test(written);
-  const text = written.replace(/\b(\d\d?)\.(\d\d?)\.(?!\d)/g, '$1/$2');
+  const text = besideWholeDate.reduce(
+    (left, pattern) => left.replace(pattern, hideDigits),
+    written.replace(/\b(\d\d?)\.(\d\d?)\.(?!\d)/g, '$1/$2'),
+  );
   const now = new Date(`${today}T00:00`);
   const parsers = [order === 'day-first' || isDotted ? british : american, german, french, spanish];
   let best: ParsedResult | undefined;
@@ -66,6 +97,10 @@ export function daysIn(
     if (tidy(best?.text ?? '') === tidy(text)) break;
   }
   if (best === undefined) return undefined;
+  const dateText = best.text;
+  const stray = strayNumbers.find(pattern => pattern.test(dateText));
+  if (stray !== undefined)
+    return daysIn(text.replace(dateText, dateText.replace(stray, hideDigits)), order, today, unit);
   const { start, end } = best;
   const dayOf = (parts: typeof start) =>
     Temporal.PlainDate.from({
@@ -78,12 +113,14 @@ export function daysIn(
     first,
     last: start.isCertain('day') ? dayOf(end ?? start) : first.with({ day: first.daysInMonth }),
     // A zone after the date is not applied, so it is among the words that were not understood.
-    rest: text.replace(
-      start.isCertain('timezoneOffset')
-        ? best.text.replace(/ \(?(?:[a-z]{2,4}|(?:gmt|utc)?[+-][\d:]+)\)? *$/i, '')
-        : best.text,
-      ' ',
-    ),
+    rest: text
+      .replace(
+        start.isCertain('timezoneOffset')
+          ? best.text.replace(/ \(?(?:[a-z]{2,4}|(?:gmt|utc)?[+-][\d:]+)\)? *$/i, '')
+          : best.text,
+        ' ',
+      )
+      .normalize('NFKC'),
     weekday: start.isCertain('weekday') ? (((start.get('weekday') ?? 0) + 6) % 7) + 1 : undefined,
   };
 }
@@ -149,6 +186,7 @@ export function parseDates(
 ): Reading {
   if (lines.length > datesMax) throw new DateError(words.errors.tooMany(datesMax));
   let ambiguous: Hours | undefined;
+  const doubtful = new Set<string>();
   const read = (line: string): Dated => {
     if (/T[\d:.]+(?:Z\b|[+-]\d\d:?\d\d)/.test(line)) return withOffset(line, zone);
     if (twoRanges.test(normalised(line))) throw new DateError(words.errors.twoRanges(line));
@@ -157,6 +195,8 @@ export function parseDates(
     const { first, last, rest, weekday = first.dayOfWeek } = days;
     if (weekday !== first.dayOfWeek)
       throw new DateError(words.errors.otherWeekday(line, words.weekdays[first.dayOfWeek - 1] ?? ''));
+    const number = doubtfulNumberIn(line, tidy(rest));
+    if (number !== undefined) doubtful.add(number);
     const hours = readHours(start, half);
     if (hours.isAmbiguous && hours.from < (ambiguous?.from ?? '24')) ambiguous = hours;
     return {
@@ -179,7 +219,11 @@ export function parseDates(
   return {
     dates,
     ambiguous,
-    remarks: [...(labels.length > 0 ? [words.asName(labels)] : []), ...problems.map(words.leftOut)],
+    remarks: [
+      ...(labels.length > 0 ? [words.asName(labels)] : []),
+      ...(doubtful.size > 0 ? [words.asDate([...doubtful])] : []),
+      ...problems.map(words.leftOut),
+    ],
   };
 }
 

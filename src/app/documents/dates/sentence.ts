@@ -10,6 +10,12 @@ const through = ' ?(?:-|to|through|till|until) ?';
 const numberOf = (name: string): number =>
   words.weekdays.findIndex(one => one.toLowerCase().startsWith(name.slice(0, 3).toLowerCase())) + 1;
 const ordinals = ['first', 'second', 'third', 'fourth'];
+const nthWeekday = `((?:last|${ordinals.join('|')}|1st|2nd|3rd|4th) ${weekday})`;
+/** Other ways to say "every second Wednesday of the month". */
+const monthly = new RegExp(
+  `\\b(?:(?:every |each |(?:on )?the )?${nthWeekday} (?:(?:of|in) the|(?:of |in )?(?:each|every)) month|(?:monthly|every month),? (?:on )?(?:the )?${nthWeekday})`,
+  'i',
+);
 
 function weekdaysIn(text: string): number[] {
   if (/weekend/i.test(text)) return [6, 7];
@@ -32,7 +38,9 @@ export interface Sentence extends Omit<Series, 'zone'> {
 
 /** The last day is empty if the sentence names none, or an ambiguous one. Undefined: it is no such sentence. */
 export function parseSeries(written: string, today: string, half?: HalfDay): Sentence | undefined {
-  const sentence = normalised(written);
+  const sentence = normalised(written)
+    .replace(monthly, (_, a?: string, b?: string) => `every ${a ?? b ?? ''} of the month`)
+    .replace(/(?<=\bevery )([1-4])(?:st|nd|rd|th)\b/i, (text, n: string) => ordinals[Number(n) - 1] ?? text);
   const head = new RegExp(
     `\\bevery (?:(other|last|${ordinals.join('|')}) (?!day|weekday))?(day\\b|weekday\\b|weekend\\b|${weekday}(?:(?:,? and |, ?| ?[&/] ?|${through})${weekday})*)( of (?:the|each|every) month)?`,
     'i',

@@ -30,7 +30,14 @@ test.each([
   expect(read(line).dates.map(datedTitle)).toEqual([`Sat 3 Apr 2027, ${hours} (Berlin)`]);
 });
 
-test.each(['3-4 April 2027', 'April 3–4', '3 April to 4 April'])('“%s” is two days', line => {
+test.each([
+  '3-4 April 2027',
+  'April 3–4',
+  '3 April to 4 April',
+  'April 3 to April 4',
+  'April 3 - April 4',
+  'April 3 until 4',
+])('“%s” is two days', line => {
   expect(read(line).dates.map(datedTitle)).toEqual(['Sat 3 Apr 2027 to Sun 4 Apr 2027']);
 });
 
@@ -50,6 +57,9 @@ test.each([
   ['Every Monday to Friday 18-19 until 15 February', '02-10 02-11 02-12 02-15'],
   ['Every other Monday until March', '02-15 03-01 03-15 03-29'],
   ['Every first Tuesday of the month until April', '03-02 04-06'],
+  ['Second Wednesday of every month until April', '02-10 03-10 04-14'],
+  ['Monthly on the 1st Tuesday until April', '03-02 04-06'],
+  ['The last Friday of the month until March', '02-26 03-26'],
   ['Every last Friday from 1 March until April', '03-26 04-30'],
 ])('“%s” is %s', (sentence, days) => {
   const series = parseSeries(sentence, today)!;
@@ -67,3 +77,33 @@ test('a day is shown in the browser’s language, and stored in English', ({ onT
 test.each(['3 April 9-12 and 14-17', '3 April 9:30–12 & 2pm–5pm'])('“%s” is refused as two times', line => {
   expect(() => parseDates([line], 'day-first', 'UTC', '2027-01-01')).toThrow('two times');
 });
+
+test.each([
+  ['Court 2 3 April', 'Court 2'],
+  ['Court 12 3 April 2027', 'Court 12'],
+  ['Platz 2 3. April', 'Platz 2'],
+  ['Salle 2 3 avril', 'Salle 2'],
+  ['Court 2 3/4/2027', 'Court 2'],
+  ['Court 2 Sat 3 April', 'Court 2'],
+  ['Court 2 April 3, 2027', 'Court 2'],
+  ['3 April 12 people', '12 people'],
+  ['3 April, 40 seats', '40 seats'],
+  ['3 April 100 seats', '100 seats'],
+  ['3 April 5000 m', '5000 m'],
+  ['3. April 30 Plätze', '30 Plätze'],
+  ['April 3 12 people', '12 people'],
+  ['April 3, 40 seats', '40 seats'],
+  ['3 April 2027 12 people', '12 people'],
+])('the number in “%s” stays in the name', (line, label) => {
+  expect(read(line, `${line} 18:00-19:00`).dates.map(datedTitle)).toEqual([
+    `${label}, Sat 3 Apr 2027`,
+    `${label}, Sat 3 Apr 2027, 18:00–19:00 (Berlin)`,
+  ]);
+});
+
+test.each(['Court 1 - 3 April', 'Ages 12-14 3 April', 'Room 12 April 3'])(
+  'the doubtful number in “%s” is pointed out',
+  line => {
+    expect(read(line).remarks.join()).toContain('Read as part of the date or time');
+  },
+);

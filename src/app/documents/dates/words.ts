@@ -18,13 +18,14 @@ export const words = {
   },
   repeat: 'Repeat',
   howOften: 'How often',
-  repeats: {
+  ordinals: ['first', 'second', 'third', 'fourth', 'fifth'],
+  repeats: (ordinal: string, weekdays: string, day: number) => ({
     weekly: 'Every week',
     fortnightly: 'Every two weeks',
-    'nth-weekday': 'Monthly, same week',
-    'last-weekday': 'Monthly, last week',
-    monthly: 'Monthly, same date',
-  },
+    'nth-weekday': `Monthly on the ${ordinal} ${weekdays}`,
+    'last-weekday': `Monthly on the last ${weekdays}`,
+    monthly: `Monthly on day ${String(day)}`,
+  }),
   endDay: 'Until (optional)',
   joined: 'Days in a row are one date',
   monthBefore: 'Previous month',
@@ -33,6 +34,10 @@ export const words = {
   halves: { am: 'Morning', pm: 'Afternoon or evening' },
   asName: (texts: readonly string[]): string =>
     `Not read as a date or time, and kept as the name: ${examples(texts)}.`,
+  asDate: (texts: readonly string[]): string =>
+    `Read as part of the date or time: ${examples(texts)}. If that belongs to the name, put the name after the date, in brackets.`,
+  overlap: (title: string, other: string): string =>
+    `“${title}” overlaps “${other}”. Both can be booked, by different people.`,
   ignored: (text: string): string => `Not understood, and ignored: “${text}”.`,
   leftOut: (why: string): string => `Left out: ${why}`,
   cut: (names: readonly string[]): string =>
@@ -60,6 +65,13 @@ export const words = {
       no: 'Keep it',
       yes: 'Change it',
     },
+    move: {
+      title: 'Move this date?',
+      text: 'Their answers were for the old date and won’t count for the new one. They’ll be asked again.',
+      no: 'Keep it',
+      yes: 'Move it',
+    },
+    overlap: { title: 'These times overlap', no: 'Keep it', yes: 'Change it anyway' },
     delete: { title: 'Delete a series', no: 'Cancel', yes: 'Delete' },
     places: 'Places',
     scope: 'Which dates',

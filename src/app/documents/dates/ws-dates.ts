@@ -9,7 +9,14 @@ import { showModal } from '../../../ui/back.ts';
 import { base } from '../../../ui/base.styles.ts';
 import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { formStyles } from '../../../ui/form.styles.ts';
-import { monthNames, viewerZone, type Dated, identityOf, wallTime } from '../../../ui/time-span.ts';
+import {
+  monthNames,
+  viewerZone,
+  type Dated,
+  identityOf,
+  overlapsAmong,
+  wallTime,
+} from '../../../ui/time-span.ts';
 import { areDates, orderIn, parseDates, type Reading, type DateOrder } from './parse.ts';
 import {
   DateError,
@@ -26,6 +33,7 @@ import type { HalfDay } from './hours.ts';
 import { dayText, localTitle } from './local-dates.ts';
 import { keyed } from 'lit/directives/keyed.js';
 import './ws-month.ts';
+import { listOf } from '../../../ui/quantities.ts';
 
 export interface DatesRequest {
   /** What was typed or pasted, a line each. Absent: the dialog begins with an empty form. */
@@ -108,6 +116,7 @@ class WsDates extends LitElement {
   @query('dialog') private dialog!: HTMLDialogElement;
   @query('[type=file]') private fileInput!: HTMLInputElement;
   #answer: DatesAnswer;
+  #hasTickedWeekday = false;
 
   protected override firstUpdated(): void {
     showModal(this.dialog);
@@ -164,7 +173,13 @@ class WsDates extends LitElement {
     const known = new Set(this.request.existing?.map(({ when }) => when && identityOf(when)));
     const dates = wanted.filter(one => !known.has(identityOf(one)) && known.add(identityOf(one)));
     const past = dates.filter(({ endMs }) => endMs < Date.now() - dayMs).length;
+    const existing = this.request.existing?.flatMap(({ when }) => when ?? []) ?? [];
+    // Only slots have places. The dates of a poll may overlap.
+    const overlap =
+      this.request.places &&
+      overlapsAmong([...existing, ...dates], one => one).find(pair => pair.some(one => dates.includes(one)));
     const remarks = [
+      overlap ? words.overlap(localTitle(overlap[0]), localTitle(overlap[1])) : '',
       ...reading.remarks,
       dates.length < wanted.length ? words.known(wanted.length - dates.length) : '',
       past > 0 ? words.past(past) : '',
@@ -190,7 +205,13 @@ class WsDates extends LitElement {
     this.dialog.close();
   }
   #set(change: Partial<Form>): void {
-    this.form = { ...this.form, ...change };
+    const { weekdays, firstDay } = this.form;
+    const day = change.firstDay ?? '';
+    // The weekday follows the first day until the person names one. A monthly one always follows.
+    const isMonthly = this.form.repeat?.endsWith('weekday') === true && weekdays.length === 1;
+    const isNamed = this.#hasTickedWeekday || this.sentence !== undefined;
+    const follows = day.length === 10 && day !== firstDay && (isMonthly || !isNamed);
+    this.form = { ...this.form, ...(follows && { weekdays: [weekdayOf(day)] }), ...change };
   }
 
   #input(
@@ -209,8 +230,7 @@ class WsDates extends LitElement {
   #setRepeating(repeats: boolean): void {
     const { weekdays, firstDay } = this.form;
     this.repeats = repeats;
-    if (weekdays.length === 0 && firstDay.length === 10)
-      this.#set({ weekdays: [weekOf(firstDay).indexOf(firstDay) + 1] });
+    if (weekdays.length === 0 && firstDay.length === 10) this.#set({ weekdays: [weekdayOf(firstDay)] });
   }
 
   #series(): TemplateResult {
@@ -238,9 +258,10 @@ class WsDates extends LitElement {
         ${
           repeats && this.form.repeat !== 'monthly'
             ? weekOf('2001-01-01').map((day, at) =>
-                tick('checkbox', dayText(day, { weekday: 'short' }), weekdays.includes(at + 1), () =>
-                  this.#set({ weekdays: toggled(weekdays, at + 1) }),
-                ),
+                tick('checkbox', dayText(day, { weekday: 'short' }), weekdays.includes(at + 1), () => {
+                  this.#hasTickedWeekday = true;
+                  this.#set({ weekdays: toggled(weekdays, at + 1) });
+                }),
               )
             : nothing
         }
@@ -249,11 +270,17 @@ class WsDates extends LitElement {
   }
 
   #howOften(): TemplateResult {
+    const day = Number(this.form.firstDay.slice(-2)) || 1;
+    const names = words.repeats(
+      words.ordinals[Math.ceil(day / 7) - 1] ?? '',
+      listOf(words.weekdays.filter((_, at) => this.form.weekdays.includes(at + 1))),
+      day,
+    );
     return html`<label
       >${words.howOften}<select
         @change=${(event: Event) => this.#set({ repeat: valueOf(event) as (typeof allRepeats)[number] })}
       >
-        ${allRepeats.map(one => html`<option value=${one} ?selected=${one === this.form.repeat}>${words.repeats[one]}</option>`)}
+        ${allRepeats.map(one => html`<option value=${one} ?selected=${one === this.form.repeat}>${names[one]}</option>`)}
       </select></label
     >`;
   }
@@ -394,6 +421,7 @@ class WsDates extends LitElement {
 
 const valueOf = ({ currentTarget }: Event): string => (currentTarget as HTMLInputElement).value;
 
+const weekdayOf = (day: string): number => weekOf(day).indexOf(day) + 1;
 const toggled = <T>(all: readonly T[], one: T): T[] =>
   all.includes(one) ? all.filter(other => other !== one) : [...all, one];
 const dayOf = ({ startMs, zone }: Dated): string => wallTime(startMs, zone).date;

@@ -73,7 +73,7 @@ export const asPaper = (session: SpaceSession, documentId: DocumentId, title: st
 
 /** The poll while it lacks this person's answer, and then its chosen date. */
 export function upcoming(session: SpaceSession, documentId: DocumentId): Upcoming[] {
-  const { by, answers, people, closedBy, winner } = pollOf(session, documentId);
+  const { by, several, answers, people, closedBy, winner } = pollOf(session, documentId);
   if (winner?.when && winner.when.endMs > Date.now())
     return [
       { key: winner.key, title: shownTitle(winner), state: words.closing.chosen, atMs: winner.when.startMs },
@@ -81,7 +81,8 @@ export function upcoming(session: SpaceSession, documentId: DocumentId): Upcomin
   const own = people.find(({ deviceId }) => session.devicesOfPerson(session.deviceId).includes(deviceId));
   const open = answers.filter(({ when }) => (when?.endMs ?? Infinity) > Date.now());
   const isAsked = by === 'votes' && closedBy === undefined && !session.isReader && open.length > 0;
-  return isAsked && !open.some(({ key }) => own?.replies.has(key))
-    ? [{ key: '', title: '', state: words.unanswered, atMs: 0 }]
-    : [];
+  // Each date has a reply of its own, so one that was added or moved asks again.
+  const unanswered = open.filter(({ key }) => own?.replies.has(key) !== true);
+  const lacksReply = unanswered.length === open.length || (several && unanswered.some(({ when }) => when));
+  return isAsked && lacksReply ? [{ key: '', title: '', state: words.unanswered, atMs: 0 }] : [];
 }

@@ -58,6 +58,7 @@ export const words = {
   options: 'Poll options',
   voteAs: 'Vote under the name',
   verb: 'voted for',
+  movedFrom: (title: string): string => `Moved from ${title}.`,
   unanswered: 'Waiting for your answer',
   description: 'Description',
   describe: 'Add a description',

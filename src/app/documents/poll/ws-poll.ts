@@ -42,6 +42,7 @@ import {
   addAnswer,
   changeRules,
   count,
+  isDatePoll,
   readPoll,
   readRuleChanges,
   ruleChanges,
@@ -58,14 +59,12 @@ import '../../people/ws-avatar.ts';
 import { textValue } from '../../../ui/values.ts';
 import { storeDraft } from '../../../ui/drafts.ts';
 import { addToReview } from '../../../workspace/model/review.ts';
+import { formerDateOf, moveDate } from './move-date.ts';
 
 const ruleChangesShown = 3;
 /** More faces would push the count away, so the rest are shown as a number. */
 const facesMax = 6;
 const datesAdvised = 50;
-
-const isDatePoll = ({ by, several, answers }: Poll): boolean =>
-  by === 'votes' && several && answers.some(({ when }) => when !== undefined);
 
 @customElement('ws-poll')
 export class WsPoll extends DocumentScreen {
@@ -198,6 +197,7 @@ export class WsPoll extends DocumentScreen {
               item: answer,
               items: readPoll(this.editing.values.document).answers,
               nameLabel: words.answer,
+              move: (item, when) => moveDate(this.editing, item, when),
             },
             () => void this.rename(answer.id),
           ).toSpliced(answer.when ? 2 : 1, 0, this.#choose(answer))
@@ -284,7 +284,11 @@ export class WsPoll extends DocumentScreen {
     people: readonly Respondent[],
     key?: string,
   ): readonly string[] {
-    return tracesOf(this.editing.values.document, subject, partiesOf(people, key), words.verb, this.viewer);
+    const { document } = this.editing.values;
+    const former = subject.id && formerDateOf(document, subject.id);
+    return tracesOf(document, subject, partiesOf(people, key), words.verb, this.viewer).concat(
+      former ? words.movedFrom(former) : [],
+    );
   }
 
   #counter(answer: Answer): TemplateResult {

@@ -55,6 +55,7 @@ const APP_ORDER = [
   'intake',
   'network',
   'sharing',
+  'guests',
   'locks',
   'vault',
   'mailbox',
@@ -280,6 +281,7 @@ module.exports = {
           'bookings',
           'clocks',
           'crdt',
+          'guests',
           'mailbox',
           'net',
           'replica',
@@ -289,6 +291,7 @@ module.exports = {
           'sync',
           'workspace',
         ),
+        '^src/ui/time-span\\.ts$',
         '^signaling-server/',
       ],
       'A whole space is simulated with the runtime and the mailbox host that ship.',
@@ -325,6 +328,8 @@ module.exports = {
           'storage/indexeddb',
         ),
         '^src/(net/transport|storage/(store|file-store|whole-copy|failpoints)|sync/(batch|certificate|messages)|sync/crypto|sync/session-token|vault/link)\\.ts$',
+        // Mailboxes and erasing end guest links.
+        '^src/guests/members/(endings|links|records)\\.ts$',
         // Erasing history replays a log outside a replica.
         '^src/sync/(batch-log|branches|generation|pasts)\\.ts$',
         '^src/consensus/machine/(client-transaction|machine)\\.ts$',
@@ -391,6 +396,25 @@ module.exports = {
       'Pages, boards, polls and sheets without screens: the app and programs share them, also in Node.',
     ),
     mayImport(
+      'guests',
+      [
+        src('base', 'mailbox', 'ui'),
+        '^src/(sync/(crypto|locks/(noble-)?curves)|space/web/(aes-gcm|mailbox-http)|workspace/export/safe-href)\\.ts$',
+        LIT,
+        npm('fflate'),
+      ],
+      'A guest is no replica: its page knows mailboxes, and nothing of a space.',
+      { pathNot: [TEST, '^src/guests/members/'] },
+    ),
+    mayImport(
+      'guests/members',
+      [
+        src('base', 'bookings', 'crdt', 'mailbox', 'replica', 'space', 'sync', 'workspace/model'),
+        '^src/(guests/[^/]+|ui/(values|time-span))\\.ts$',
+      ],
+      'Members serve guests without screens: in a tab, in an always-on copy and in the simulator.',
+    ),
+    mayImport(
       'experiment',
       [src('base', 'membership', 'consensus', 'sync', 'replica'), '^src/storage/crc32c\\.ts$', npm('fflate')],
       'Experiments and recordings as data: the Lab and the network view both produce them.',
@@ -412,7 +436,7 @@ module.exports = {
           'storage/indexeddb',
           'space/(runtime|services|tab|web|locks|recovery|backup|codemirror|files)',
         ),
-        src('ui', 'bookings', 'workspace/(model|export)'),
+        src('ui', 'bookings', 'guests', 'workspace/(model|export)'),
         '^package\\.json$',
         '^src/space/(documents|link|new-secret|until)\\.ts$',
         // main.ts hands these to the replica or reads them from it; they are ports and forms, never protocols.
@@ -484,6 +508,7 @@ module.exports = {
         ),
         '^src/(net|storage)/[^/]+\\.ts$',
         '^src/(sync/crypto|sync/backup|clocks/vector-clock)\\.ts$',
+        '^src/guests/members/serve\\.ts$',
         '^src/(vault/|space/vault/room\\.ts$)',
         npm('(classic-level|node-datachannel)'),
         // The command ends with npm, and in a clone runs from its sources, as `npm start` does.

@@ -9,7 +9,7 @@ import process from 'node:process';
 import { normalizePath } from 'vite';
 import { bundleLibraries } from './scripts/build-package.mjs';
 import { consumerBundle } from './scripts/build/consumer-bundle.mjs';
-import { downloadsOf } from './scripts/build/sizes.mjs';
+import { downloadsOf, guestPageOf } from './scripts/build/sizes.mjs';
 import { copyOrBuild } from './scripts/test/libraries.mjs';
 
 const { firstPage, offlineCopy, largestFeature, lab } = downloadsOf('dist');
@@ -39,6 +39,7 @@ export default [
   ofApp('offline copy', offlineCopy, 1600),
   ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 218),
   ofApp('Lab', lab, 1470),
+  ofApp('guest page', guestPageOf('dist'), 80),
   await ofExport('space', 'openSpace', 195),
   await ofExport('crdt', 'GCounter', 5),
   await ofExport('consensus', 'FencedResource', 5),

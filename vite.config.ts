@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
 import { labBeside } from './lab.config.ts';
 import { chunkRetry } from './scripts/build/chunk-retry.ts';
+import { guestPageBeside } from './scripts/build/guest-page.ts';
 import { guide } from './scripts/build/guide.ts';
 import { hashesOfCurvesApart } from './scripts/build/hashes-of-curves-apart.mjs';
 import { serviceWorker } from './scripts/build/service-worker.ts';
@@ -227,6 +228,7 @@ export default defineConfig({
     hashesOfCurvesApart,
     slimSimplePeer,
     labBeside(pagePlugins),
+    guestPageBeside(pagePlugins),
     chunkRetry,
     guide,
     serviceWorker(),

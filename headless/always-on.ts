@@ -20,6 +20,7 @@ import { useFiles } from '../src/space/services/files.ts';
 import { GroupService } from '../src/space/services/group.ts';
 import { MailboxService } from '../src/space/services/mailbox.ts';
 import { NamesService } from '../src/space/services/names.ts';
+import { serveGuests } from '../src/guests/members/serve.ts';
 
 export interface AlwaysOnOptions extends FolderOptions {
   /** The name that people see. */
@@ -63,17 +64,19 @@ export class AlwaysOn {
     const names = new NamesService(runtime);
     runtime.use(observer);
     const started = runtime.start();
-    if (!offline) {
-      const mailbox = (names.mailbox = new MailboxService(runtime, { files: () => peer.files }));
+    const mailbox = offline ? undefined : new MailboxService(runtime, { files: () => peer.files });
+    if (mailbox !== undefined) {
+      names.mailbox = mailbox;
       // A removal may have been left there while this copy was down.
       runtime.locks.holdLinksUntil(mailbox.catchUp());
     }
     await started;
-    if (offline) return peer;
+    if (mailbox === undefined) return peer;
     names.setName(name);
     peer.files = useFiles(runtime, { isAlwaysOn: true, bytesMax: filesBytesMax });
     // It votes, ahead of everybody who comes and goes.
-    new BookingService(runtime, new GroupService(runtime, tuning));
+    const bookings = new BookingService(runtime, new GroupService(runtime, tuning));
+    serveGuests(runtime, names, { mailbox, decisions: bookings.knownDecisions() });
     return peer;
   }
 

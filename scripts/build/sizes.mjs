@@ -56,3 +56,13 @@ export function downloadsOf(folder) {
     .sort((a, b) => sizeOf(b) - sizeOf(a));
   return { firstPage, offlineCopy, largestFeature, lab: cachedBy('lab-sw.js') };
 }
+
+/** The guests' page with all that it loads, at once or later. */
+export function guestPageOf(folder) {
+  const assets = new Set(readdirSync(join(folder, 'assets')));
+  const files = new Set(['guest.html']);
+  for (const file of files)
+    for (const [, , name] of readFileSync(join(folder, file), 'utf8').matchAll(REFERENCE))
+      if (assets.has(name)) files.add(`assets/${name}`);
+  return [...files];
+}

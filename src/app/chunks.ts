@@ -64,6 +64,8 @@ export const load = {
   editing: () => import('./documents/editing.ts'),
   files: () => import('./files/files.ts'),
   find: () => import('./editor/find.ts'),
+  /** In a space that has a guest link, or gets one. */
+  guests: () => import('./guests/guests.ts'),
   /** With the first lecture. */
   hall: () => import('./network/hall/ws-hall.ts'),
   /** Instead of the app, on a page that is not a secure context. */

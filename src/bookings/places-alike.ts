@@ -13,6 +13,9 @@ const keptAfterMs = 5000;
 /** and what is in no sheet will not come into one: it is not used after 30 s (local-group.ts). */
 const lostAfterMs = 60_000;
 
+/** True in a sheet with a guest link. Its tickets are handed back, or guests would be refused while some are left. */
+export const hasGuestsKey = 'hasGuests';
+
 type Client = Pick<GroupClient, 'setAlike' | 'unsettled' | 'settle' | 'offered'>;
 
 export class PlacesAlike {
@@ -24,7 +27,11 @@ export class PlacesAlike {
   /** A sheet is there, or says something else. */
   read(documentId: DocumentId, document: Document): void {
     const tickets = readBookables(document, documentId).filter(({ kind }) => kind === 'tickets');
-    this.#sheets.set(documentId, { document, alike: tickets });
+    const hasGuests = document.root.get(hasGuestsKey) === true;
+    this.#sheets.set(documentId, {
+      document,
+      alike: hasGuests ? tickets.map(one => ({ ...one, places: 0 })) : tickets,
+    });
   }
 
   /** Cancels the tickets that removed devices had in hand: they can neither give them out nor back. */

@@ -4,7 +4,7 @@
  * This library is bundled apart from `peerloom/space`, so that one build serves Node and browsers.
  * Texts and errors such as `SpaceClosed` therefore come from the space, and are never constructed here.
  */
-import { catalogueIdOf, firstPageIdOf, type DeviceId, type DocumentId } from '../base/ids.ts';
+import { catalogueIdOf, firstPageIdOf, type DocumentId } from '../base/ids.ts';
 import { KnownDecisions } from '../bookings/known-decisions.ts';
 import { DecidedWishes } from '../bookings/decided-wishes.ts';
 import { DecisionRecord } from '../replica/group/decision-record.ts';
@@ -15,8 +15,8 @@ import { BookingService } from '../space/services/bookings.ts';
 import type { Space } from '../space/space.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { LiveCatalogue } from './model/live-catalogue.ts';
-import { Directory, type Listing, type PersonRef } from './model/people.ts';
-import { PersonCopies } from './model/person-copies.ts';
+import { Directory, type PersonRef } from './model/people.ts';
+import { SignedDirectory } from './model/signed-directory.ts';
 
 export class WorkspaceContext {
   readonly space: Space['internals'];
@@ -25,7 +25,7 @@ export class WorkspaceContext {
   readonly decisions: KnownDecisions;
   /** The document in which the decider records its decisions. */
   readonly recordId: DocumentId;
-  readonly #persons: PersonCopies;
+  readonly #people: SignedDirectory;
   /** Called for changes outside documents: of names, of persons and of the group's state. */
   readonly #watchers = new Set<() => void>();
   #reportedDirectory = new Directory();
@@ -37,7 +37,7 @@ export class WorkspaceContext {
     const { spaceId, driver } = runtime;
     this.catalogue = this.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
     this.entries = new LiveCatalogue(this.catalogue, firstPageIdOf(nobleCrypto, spaceId));
-    this.#persons = new PersonCopies(this.catalogue, spaceId);
+    this.#people = new SignedDirectory(runtime, this.space.names, this.catalogue);
     const record = group?.decisions.record ?? new DecisionRecord(nobleCrypto, spaceId, driver);
     const bookings = group && new BookingService(runtime, group);
     const invalidate = (): void => void (this.#isStale = true);
@@ -74,23 +74,11 @@ export class WorkspaceContext {
   }
 
   /** Verifies the signed statements about which devices belong to one person. */
-  async readPersons(): Promise<void> {
-    const { gate, group } = this.replica;
-    if (!this.catalogue.document.root.has('persons')) return;
-    await this.#persons.read(group?.view().founderKey ?? gate?.access.locks[0]?.signer, gate?.access.writers);
+  readPersons(): Promise<void> {
+    return this.#people.verify();
   }
-
-  /** From the names that devices have signed. */
   directory(): Directory {
-    const { replica } = this;
-    const { names } = this.space.names;
-    const listings = new Map<DeviceId, Listing>();
-    for (const deviceId of [replica.deviceId, ...replica.status().devices.map(device => device.deviceId)]) {
-      const devices = this.#persons.devicesOf(deviceId);
-      const name = devices.map(device => names.get(device)?.name).find(Boolean);
-      listings.set(deviceId, { devices, name, colour: undefined });
-    }
-    return new Directory(listings);
+    return this.#people.read();
   }
 
   /** Calls `notify` whenever `read` returns another object. `isFor` selects the documents that it reads. */

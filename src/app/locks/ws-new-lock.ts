@@ -30,6 +30,7 @@ import { words as all } from './words.ts';
 import { styles } from './ws-new-lock.styles.ts';
 import { showModal } from '../../ui/back.ts';
 import { isAdmin, type AdminQuestion } from './admins.ts';
+import { guestLinksWarning } from '../documents/guest-links.ts';
 
 const words = all.newLock;
 
@@ -230,6 +231,7 @@ export class WsNewLock extends LitElement {
       rows !== undefined && question.type !== 'reading' && session.mailbox?.view.areGuestsKnown === false;
     const warning =
       `${mayMissGuests ? words.unseenGuests : ''} ${this.warningFor(this.#those(false))}`.trim();
+    const endsGuestLinks = question.type === 'reading' ? '' : guestLinksWarning(session);
     const keepOpen = (): void => {
       this.chosen = new Map([...this.chosen, ...open.map(deviceId => [deviceId, true] as const)]);
       this.dialog.focus();
@@ -239,6 +241,7 @@ export class WsNewLock extends LitElement {
       </h2>
       <p id="about">${about}</p>
       ${isFollowed ? nothing : html`<p>${words.offer} ${hasCopy ? words.offerCopy : ''}</p>`}
+      ${endsGuestLinks && html`<p>${endsGuestLinks}</p>`}
       <fieldset ?disabled=${isLocking}>
         <legend>${words.stays}</legend>
         <div class="devices">

@@ -27,9 +27,15 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
   readonly #catalogue: SpaceSession['catalogue'];
   readonly #shelf: SpaceShelf;
 
-  constructor(runtime: SpaceRuntime, names: NamesService, session: SpaceSession, changed: () => void) {
+  constructor(
+    runtime: SpaceRuntime,
+    names: NamesService,
+    session: SpaceSession,
+    changed: () => void,
+    isCutOff: () => boolean,
+  ) {
     // The page's policy allows no request to a server that only a link names.
-    super(runtime, { servers: pageServers(), files: () => session.files?.() });
+    super(runtime, { servers: pageServers(), files: () => session.files?.(), isCutOff });
     this.#runtime = runtime;
     this.#names = names;
     this.#shelf = session.shelf;

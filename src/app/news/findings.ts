@@ -22,6 +22,8 @@ import { readReview } from '../../workspace/model/review.ts';
 import { shownTitle } from '../documents/dates/local-dates.ts';
 import type { TreeOp } from '../../crdt/tree/messages.ts';
 import { treeKind } from '../../crdt/document/kinds.ts';
+import { pollTree } from '../../workspace/model/poll.ts';
+import { readGuests } from '../../guests/members/records.ts';
 
 export interface NewsEntry {
   /** The same whenever the same thing is found. */
@@ -32,6 +34,8 @@ export interface NewsEntry {
     | 'reply'
     | 'comment'
     | 'poll'
+    | 'date'
+    | 'guests'
     | 'confirmed'
     | 'moved-up'
     | 'refused'
@@ -97,6 +101,7 @@ export class Finder {
           ? []
           : [{ ...found, id, type: 'closed', text: winner ? shownTitle(winner) : '' }];
       }
+      if (map === pollTree && container.kind === treeKind.code) return this.#newDate(op as TreeOp, found);
       if (map === boardTree && container.kind === treeKind.code) return this.#cardChange(op as TreeOp, found);
       if (
         map === 'people' &&
@@ -117,6 +122,36 @@ export class Finder {
       const isInvolved = comments.some(({ author }) => this.isOwn(this.#session.replica?.deviceOf(author)));
       return comment ? [{ ...found, id: comment.key, ...this.#said(comment.text, isInvolved) }] : [];
     });
+  }
+
+  /** Someone added a date to a poll that this person has answered. */
+  #newDate(op: TreeOp, found: Omit<NewsEntry, 'id' | 'type' | 'text'>): NewsEntry[] {
+    if (op.type !== 'set' || op.key !== 'when') return [];
+    const key = keyOf(op.node);
+    const { answers, people } = readResult(
+      this.#session.valuesOf(found.documentId).document,
+      this.#directory,
+    );
+    const answer = answers.find(one => one.key === key);
+    const isAsked = people.some(({ deviceId, replies }) => this.isOwn(deviceId) && !replies.has(key));
+    return answer && isAsked ? [{ ...found, key, id: key, type: 'date', text: shownTitle(answer) }] : [];
+  }
+
+  /** Guests' answers, the earliest first. Entries hold no names, so removing an answer leaves none here. */
+  ofGuests(documentId: DocumentId): NewsEntry[] {
+    return readGuests(this.#session.valuesOf(documentId).document).flatMap(
+      ({ id, revision, receivedMs, isRemoved }) =>
+        isRemoved
+          ? []
+          : {
+              id: `${id} ${String(revision)}`,
+              type: 'guests',
+              documentId,
+              key: '',
+              text: '',
+              wallMs: receivedMs,
+            },
+    );
   }
 
   /** Someone changed a field of a card that is assigned to this person. */

@@ -15,6 +15,7 @@ import { Finder, type NewsEntry } from './findings.ts';
 import { openingOf, type Opening } from './opening.ts';
 import { closeEntry } from '../../workspace/model/review.ts';
 import { readFurther } from '../../replica/history/read-further.ts';
+import { readGuestLinks } from '../../guests/members/links.ts';
 
 type Batch = Parameters<typeof loggedEditsOf>[0][number];
 
@@ -172,6 +173,18 @@ export class News {
         if (wasWatched || askedMs < sinceMs) known.add(entry.id);
         else found.push(entry);
       }
+    for (const documentId of new Set(
+      readGuestLinks(session.catalogue.document).map(link => link.documentId),
+    )) {
+      // One entry stands for all of a document's answers since its time.
+      let isListed = this.entries.some(one => one.type === 'guests' && one.documentId === documentId);
+      for (const entry of finder.ofGuests(documentId)) {
+        if (known.has(entry.id) || entry.wallMs < sinceMs) continue;
+        if (isListed) known.add(entry.id);
+        else found.push(entry);
+        isListed = true;
+      }
+    }
     if (watched !== undefined) changed.delete(noteIdPrefix(watched));
     const notices = finder.notices().slice(-entriesMax);
     const isAmong = (entry: NewsEntry, others: readonly NewsEntry[]): boolean =>

@@ -26,6 +26,8 @@ export const words = {
       reply: `${name} replied`,
       comment: `${name} commented`,
       poll: `${name} started a poll`,
+      date: `${name} asks about a new date`,
+      guests: 'Guests answered',
       closed: `${name} closed a poll`,
       changed: `${name} changed your card`,
       notice: name,

@@ -25,6 +25,11 @@ import { documentHref } from '../session/route.ts';
 import { isDrawnName } from '../people/first-profile.ts';
 import { askFor } from '../../ui/ask.ts';
 import { nameLengthMax } from '../../base/limits.ts';
+import { readGuests } from '../../guests/members/records.ts';
+import { keyOf } from '../../ui/values.ts';
+import { nodeOf } from '../../workspace/model/edits.ts';
+import { followMoves } from '../documents/board/moves.ts';
+import { examples } from '../documents/examples.ts';
 
 export { newsOf };
 
@@ -52,7 +57,7 @@ export class WsNews extends LitElement {
         'message',
         ({ data }: MessageEvent<{ notified?: string } | null>) => {
           const entry = news.entries.find(({ id }) => id === data?.notified);
-          if (entry) this.#goTo(entry);
+          if (entry) this.#goTo(this.#located(entry));
         },
         ended,
       );
@@ -66,7 +71,7 @@ export class WsNews extends LitElement {
         notify(
           this.#sentence(entry),
           { body: entry.text, tag: entry.id, data: documentHref(this.session.spaceId, entry.documentId) },
-          () => this.#goTo(entry),
+          () => this.#goTo(this.#located(entry)),
         );
     });
     return () => {
@@ -91,6 +96,18 @@ export class WsNews extends LitElement {
   }
   #documentOf({ documentId }: NewsEntry): ListedDocument | undefined {
     return this.view.documents.find(one => one.documentId === documentId);
+  }
+
+  #textOf({ type, text, documentId, wallMs }: NewsEntry): string {
+    if (type !== 'guests') return text;
+    const guests = readGuests(this.session.valuesOf(documentId).document);
+    return examples(guests.filter(one => !one.isRemoved && one.receivedMs >= wallMs).map(({ name }) => name));
+  }
+  /** Where its subject is now: a card may have moved to another board. */
+  #located(entry: NewsEntry): NewsEntry {
+    const id = nodeOf(entry.key);
+    const card = id && followMoves(this.session, { documentId: entry.documentId, id });
+    return card ? { ...entry, documentId: card.documentId, key: keyOf(card.id) } : entry;
   }
 
   #goTo(entry: NewsEntry): void {
@@ -142,7 +159,10 @@ export class WsNews extends LitElement {
   }
 
   override render(): TemplateResult {
-    const entries = this.#news.entries.filter(entry => this.#documentOf(entry) !== undefined).toReversed();
+    const entries = this.#news.entries
+      .map(entry => this.#located(entry))
+      .filter(entry => this.#documentOf(entry) !== undefined)
+      .toReversed();
     const changed = this.view.documents.filter(({ documentId }) => this.#news.isChanged(documentId));
     const hasNews = entries.length + changed.length > 0;
     // On a phone the rail is out of sight, so its button shows a dot (ws-topbar.styles.ts).
@@ -189,7 +209,7 @@ export class WsNews extends LitElement {
           entry =>
             html`<li>
               <button type="button" @click=${() => this.#goTo(entry)}>
-                <strong>${this.#sentence(entry)}</strong> <span dir="auto">${entry.text}</span>
+                <strong>${this.#sentence(entry)}</strong> <span dir="auto">${this.#textOf(entry)}</span>
                 <small>${this.#documentOf(entry)?.shown} · ${whenOf(entry.wallMs, Date.now())}</small>
               </button>
             </li>`,

@@ -38,6 +38,11 @@ export class LocalGroup implements GroupSession {
     else setTimeout(loadNow);
   }
 
+  /** Resolves once they are loaded. Until then `wish` knows no decision. */
+  async decisions(): Promise<JoinedGroup['known']> {
+    return (await this.#join()).known;
+  }
+
   /** The store, locks and bookings; undefined until the client is loaded. */
   get client(): GroupClient | undefined {
     return this.#joined?.client;

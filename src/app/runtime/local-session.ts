@@ -20,7 +20,6 @@ import type { Merge, MergedPage } from '../session/merge-session.ts';
 import type { Met, Person, SpaceSession, UnsharedWords } from '../session/space-session.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
 import type { RecentDocument, SpacePlace, SpaceShelf } from '../session/shelf-session.ts';
-import type { MailboxSession } from '../session/mailbox-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import type { LazyMesh } from './lazy-mesh.ts';
 import { LocalDocuments } from './local-documents.ts';
@@ -37,6 +36,9 @@ import type { Watched } from '../../space/until.ts';
 import { LocalPeople, type PeopleContext } from './local-people.ts';
 import { StatusUpdates } from './status-updates.ts';
 import { hallField, hallFieldsOf } from '../session/hall-presence.ts';
+import { guestLinksMap, liveLinks, type GuestLink } from '../../guests/members/links.ts';
+import type { GuestService } from '../../guests/members/service.ts';
+import type { LocalMailbox } from '../mailbox/local-mailbox.ts';
 
 /** What the app knows about the space beside its runtime. */
 export interface SessionContext extends PeopleContext {
@@ -53,6 +55,8 @@ export interface SessionContext extends PeopleContext {
   /** Starts the Worker and the links now, and not after the first paint. */
   readonly connectNow: () => void;
 }
+
+type MailboxCode = Awaited<ReturnType<typeof load.mailbox>>;
 
 export class LocalSession implements SpaceSession {
   readonly runtime: SpaceRuntime;
@@ -76,7 +80,8 @@ export class LocalSession implements SpaceSession {
   readonly storage: LocalStorage;
   readonly group: LocalGroup;
   readonly mesh: LazyMesh;
-  mailbox: MailboxSession | undefined;
+  mailbox: LocalMailbox | undefined;
+  #guests: GuestService | undefined;
   /** The last events of the cores: for the console and the network view. */
   readonly trace = new TraceRing();
   readonly #context: SessionContext;
@@ -314,6 +319,7 @@ export class LocalSession implements SpaceSession {
   setLink(replicaId: ReplicaId, on: boolean): void {
     this.network.setLink(replicaId, on);
     this.runtime.driver.step({ type: 'link-switched', peer: replicaId, on });
+    if (this.mailbox?.status.isOn === true) void this.mailbox.sync();
   }
 
   shareLink(): string {
@@ -343,10 +349,41 @@ export class LocalSession implements SpaceSession {
 
   /** If the first attempt fails, this resolves, and the mailbox arrives with a later one. */
   async loadMailbox(): Promise<void> {
-    const use = ({ LocalMailbox }: Awaited<ReturnType<typeof load.mailbox>>): void => {
-      this.mailbox ??= new LocalMailbox(this.runtime, this.#people.names, this, this.#updates.request);
-    };
+    const use = (code: MailboxCode): void => void this.#useMailbox(code);
     await load.mailbox().then(use, () => void whenLoaded('mailbox').then(use));
+  }
+
+  #useMailbox(code: MailboxCode): LocalMailbox {
+    if (this.mailbox !== undefined) return this.mailbox;
+    this.mailbox = new code.LocalMailbox(
+      this.runtime,
+      this.#people.names,
+      this,
+      this.#updates.request,
+      () => this.network.hasCutLink,
+    );
+    const serveGuests = (): void => {
+      if (this.#guests === undefined && this.catalogue.document.root.has(guestLinksMap)) void this.guests();
+    };
+    this.catalogue.subscribe(serveGuests);
+    serveGuests();
+    return this.mailbox;
+  }
+
+  guestLinks(): readonly GuestLink[] {
+    return liveLinks(this.catalogue.document, this.replica.gate);
+  }
+  async guests(): Promise<GuestService> {
+    const [{ serveGuests }, mailboxCode, decisions] = await Promise.all([
+      whenLoaded('guests'),
+      whenLoaded('mailbox'),
+      this.group.decisions(),
+    ]);
+    this.#guests ??= serveGuests(this.runtime, this.#people.names, {
+      mailbox: this.#useMailbox(mailboxCode),
+      decisions,
+    });
+    return this.#guests;
   }
 
   close(): void {

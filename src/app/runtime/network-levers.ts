@@ -76,6 +76,9 @@ export class NetworkLevers implements NetworkSession {
       return [{ peer, on }];
     });
   }
+  get hasCutLink(): boolean {
+    return this.#cut.size > 0 || this.#company !== undefined;
+  }
   #isOn(peer: ReplicaId): boolean {
     return !this.#cut.has(peer) && this.#company?.has(peer) !== false;
   }

@@ -7,6 +7,7 @@ import { base } from '../../ui/base.styles.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { styles } from '../settings/ws-storage.styles.ts';
 import { words as all } from './words.ts';
+import { guestLinksWarning } from '../documents/guest-links.ts';
 
 const words = all.erase;
 
@@ -23,6 +24,8 @@ export class WsErase extends LitElement {
     const { isFounder, admins = [] } = locks.state;
     if (!isFounder && !admins.includes(session.deviceId)) return words.refused['not-admin'];
     const facts = words.facts.map(([strong, rest]) => html`<p class="whole"><b>${strong}</b> ${rest}</p>`);
+    const endsGuestLinks = guestLinksWarning(session);
+    if (endsGuestLinks !== '') facts.push(html`<p class="whole">${endsGuestLinks}</p>`);
     if ((await askFor(words.question, html`${facts}`)) === undefined) return '';
     this.said = words.busy;
     const outcome = await locks.eraseHistory(session.profile().name);

@@ -19,6 +19,8 @@ import type { StorageSession } from './storage-session.ts';
 import type { GroupSession } from './group-session.ts';
 import type { MergedPage, Merge } from './merge-session.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import type { GuestLink } from '../../guests/members/links.ts';
+import type { GuestService } from '../../guests/members/service.ts';
 
 /** One tab, ours included, as people see it. */
 export interface Person {
@@ -143,6 +145,9 @@ export interface SpaceSession {
   readonly mailbox?: MailboxSession | undefined;
   /** Loads its code, and looks into it. Never rejects. */
   loadMailbox?(): Promise<void>;
+  /** Those that have not ended. */
+  guestLinks?(): readonly GuestLink[];
+  guests?(): Promise<GuestService>;
   /** For features that run services of their own. */
   readonly runtime?: SpaceRuntime;
   close(): void;

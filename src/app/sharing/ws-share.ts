@@ -14,6 +14,7 @@ import type { DocumentsView, ListedDocument } from '../documents/documents-contr
 import { words } from './words.ts';
 import { styles } from './ws-share.styles.ts';
 import { showModal } from '../../ui/back.ts';
+import { canHaveGuests, guestLinkWords, openGuestLink } from '../documents/guest-links.ts';
 
 const copiedMs = 2500;
 
@@ -153,9 +154,26 @@ export class WsShare extends LitElement {
             >`
           : nothing
       }
+      ${this.#guestLink()}
       <ws-lock-progress .session=${session} .view=${view}></ws-lock-progress>
       <ws-paste .texts=${session?.pasted} .spaceId=${session?.spaceId ?? ''}></ws-paste>
       <ws-links .session=${session} .view=${view}></ws-links>`;
+  }
+
+  #guestLink(): TemplateResult | typeof nothing {
+    const { session } = this;
+    const { current, absence, atHome, atSettings } = this.documents ?? {};
+    if (!session || !current || absence !== undefined || atHome === true || atSettings === true)
+      return nothing;
+    if (session.mailbox?.status.isOffered !== true || !canHaveGuests(session, current)) return nothing;
+    const open = (): void => {
+      this.dialog.close();
+      openGuestLink(this, session, current);
+    };
+    return html`<p>
+      ${guestLinkWords.only(current.shown)}
+      <button type="button" class="button" @click=${open}>${guestLinkWords.open}</button>
+    </p>`;
   }
 
   #link(): TemplateResult {

@@ -30,6 +30,8 @@ import { titleOf } from '../../workspace/model/titles.ts';
 import { openFiles } from './ws-files-item.ts';
 import { duplicate } from './duplicate.ts';
 import { frameWords } from '../session/frame-words.ts';
+import { canHaveGuests, guestLinkWords, openGuestLink } from '../documents/guest-links.ts';
+import { Following } from '../../ui/following.ts';
 
 /** The type of a dragged document, so that nothing else is taken for one. */
 const dragType = 'application/x-peerloom-document';
@@ -68,6 +70,19 @@ export class WsRail extends LitElement {
   readonly #news = new NewsController(this);
   /** As of the last update. */
   #shown: readonly RailRow[] = [];
+  /** The ids of the documents that have a guest link, joined. */
+  @state() private withGuests = '';
+  readonly #guestLinks = new Following<SpaceSession>(this, session => {
+    const read = (): void => {
+      this.withGuests =
+        session
+          .guestLinks?.()
+          .map(({ documentId }) => documentId)
+          .join() ?? '';
+    };
+    read();
+    return session.catalogue.subscribe(read);
+  });
   readonly #entrance = new EntranceController(this);
   readonly #chosen = ({ currentTarget }: Event): void => {
     const input = currentTarget as HTMLInputElement;
@@ -217,7 +232,12 @@ export class WsRail extends LitElement {
   ];
   #documentItems(document: ListedDocument): readonly MenuItem[] {
     const { documentId, shown } = document;
-    const items = this.#menu(document);
+    const { session } = this;
+    const forGuests =
+      session && canHaveGuests(session, document)
+        ? [{ label: guestLinkWords.open, run: () => openGuestLink(this, session, document) }]
+        : [];
+    const items = this.#menu(document).toSpliced(-1, 0, ...forGuests);
     if (this.#isReader || !this.#folders.hasFolders) return items;
     return items.toSpliced(
       -1,
@@ -301,7 +321,7 @@ export class WsRail extends LitElement {
           this.renaming === document.documentId,
           row === this.dropAt,
         ];
-        return guard([document, at, depth, rows.length, this.#newIn(document), ...is], () =>
+        return guard([document, at, depth, rows.length, this.#newIn(document), this.withGuests, ...is], () =>
           this.#item(row, document, at, is[0] === true),
         );
       },
@@ -342,7 +362,7 @@ export class WsRail extends LitElement {
         @keydown=${(event: KeyboardEvent) => this.#key(event, document)}
         @dragstart=${(event: DragEvent) => this.#dragStart(event, document)}
         >${icons[iconOf(kind)]}<span class="title">${shown}</span
-        >${unseen === undefined ? nothing : badge(unseen)}</a
+        >${this.withGuests.includes(documentId) ? html`<span role="img" title=${guestLinkWords.has} aria-label=${guestLinkWords.has}>${icons.share}</span>` : nothing}${unseen === undefined ? nothing : badge(unseen)}</a
       >
       <ws-menu label=${words.rail.more(shown)} .items=${() => this.#documentItems(document)}
         >${icons.more}</ws-menu
@@ -354,6 +374,7 @@ export class WsRail extends LitElement {
     const { view, session } = this;
     if (view === undefined || session === undefined) return nothing;
     this.#news.follow(this.session);
+    this.#guestLinks.follow(session);
     const { documents } = view;
     this.#shown = this.#folders.rows(session, documents);
     const [first] = documents;

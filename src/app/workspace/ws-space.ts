@@ -306,6 +306,10 @@ export class WsSpace extends LitElement {
       <div class="notices">
         ${notices(view, () => session.pageOf(this.shown ?? session.firstPage).text())}
         <ws-locks .session=${session} .view=${view} ?waiting=${isWaiting}></ws-locks>
+        <ws-guest-bar
+          .session=${session}
+          .document=${isElsewhere ? undefined : documents?.current}
+        ></ws-guest-bar>
       </div>
       <ws-rail
         .actions=${this.#actions}

@@ -2,6 +2,7 @@
 import { assertNever } from '../../base/assert.ts';
 import { within } from '../../space/until.ts';
 import { Checkers } from './checkers.ts';
+import { Guests } from './guests.ts';
 import { Member } from './member.ts';
 import { features, pairOf, type Step, type YearPlan } from './plan.ts';
 import type { VirtualWorld } from './world.ts';
@@ -33,6 +34,7 @@ export class Club {
   readonly #checkers: Checkers;
   readonly #attachments: Attachments;
   readonly #bookings: Bookings;
+  readonly #guests: Guests;
   readonly #rights: Rights;
   readonly #erasures: Erasures;
   readonly #backups = new Map<Member, Backup>();
@@ -54,6 +56,7 @@ export class Club {
     this.#rights = new Rights(world, count);
     this.#erasures = new Erasures(world, count);
     this.#bookings = new Bookings(world, count);
+    this.#guests = new Guests(world, plan, count, this.story);
     this.founder = new Member(world, 'Ana');
     this.#members = [this.founder];
     this.#roomyMegabytes = world.host.limits.mailboxMegabytes;
@@ -88,6 +91,7 @@ export class Club {
     const { compacts, steps } = this.#plan;
     const compactsAfter = compacts ? steps.slice(steps.length >> 2) : [];
     await this.#found(this.founder);
+    await this.#guests.begin(this.founder);
     await this.#bookings.addSheet(this.founder);
     for (const step of this.#plan.steps) {
       const announce = (sentence: string): void => {
@@ -100,6 +104,7 @@ export class Club {
       this.#checkers.afterStep(members);
       this.#attachments.afterStep(members);
       this.#bookings.afterStep(members);
+      await this.#guests.afterStep(members);
       const open = members.filter(({ isOpen }) => isOpen).sort((a, b) => b.usedMs - a.usedMs);
       for (const { runtime } of open.slice(this.#plan.togetherMax)) await runtime.stop();
     }
@@ -107,6 +112,7 @@ export class Club {
     world.host.limits.mailboxMegabytes = this.#roomyMegabytes;
     this.story.push('then they visit one at a time');
     await this.#bookings.throughMailbox(this.founder, members);
+    await this.#guests.invite(this.founder);
     this.story.push('then everybody meets');
     for (const member of members) await member.visit();
     const staying = () => members.filter(member => this.founder.mayWrite(member));
@@ -115,6 +121,7 @@ export class Club {
       await this.#checkers.persons(this.#paired, staying());
       this.#checkers.convergence(this.founder, staying());
       this.#bookings.convergence(staying());
+      await this.#guests.check(this.founder, staying());
       await this.#erasures.check(this.founder, staying());
     });
     await this.#rights.endedCodes(this.founder);
@@ -277,7 +284,9 @@ export class Club {
         if (admins.length > 1 && !(await this.#rights.makeAdmin(founder, member))) return;
         announce(`history is erased by ${admins.map(admin => admin.name).join(' and, apart, by ')}`);
         const [link, { mailboxName }] = [founder.runtime.locks.shareLink(), founder];
-        await this.#erasures.erase(admins, choice, this.#plan.loadMs);
+        await this.#guests.whileErasing(founder, () =>
+          this.#erasures.erase(admins, choice, this.#plan.loadMs),
+        );
         if (link !== '' && founder.mailboxName !== mailboxName) this.#endedLinks.push(link);
         if (admins.length > 1) this.#handOver(founder);
         return;

@@ -7,8 +7,9 @@ import { NamesService } from '../../space/services/names.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { VirtualDevice } from './device.ts';
 import { catalogueIdOf } from '../../base/ids.ts';
-import { DecidedWishes } from '../../bookings/decided-wishes.ts';
-import { KnownDecisions } from '../../bookings/known-decisions.ts';
+import { GuestService } from '../../guests/members/service.ts';
+import { Directory } from '../../workspace/model/people.ts';
+import type { KnownDecisions } from '../../bookings/known-decisions.ts';
 import type { ValuesSession } from '../../space/documents.ts';
 import type { Files } from '../../space/files/files.ts';
 import { BookingService } from '../../space/services/bookings.ts';
@@ -24,6 +25,7 @@ export class Member extends VirtualDevice {
   files!: Files;
   group!: GroupService;
   decisions!: KnownDecisions;
+  guests!: GuestService;
   takeover!: Takeover;
   persons!: PersonBook;
   restoredMs: number | undefined;
@@ -75,12 +77,11 @@ export class Member extends VirtualDevice {
     const { runtime } = this;
     const group = (this.group = new GroupService(runtime));
     const bookings = new BookingService(runtime, group);
-    const member = () => runtime.replica.group;
-    this.decisions = new KnownDecisions({
-      group: member,
-      decided: new DecidedWishes(member, () => undefined),
-      record: () => group.decisions.record,
-      desk: () => bookings.desk,
+    this.decisions = bookings.knownDecisions();
+    this.guests = new GuestService(runtime, {
+      mailbox: this.mailbox,
+      decisions: this.decisions,
+      directory: () => new Directory(),
     });
     this.takeover = new Takeover(runtime, group, bookings, {
       wallMs: () => this.restoredMs,

@@ -58,6 +58,7 @@ interface YearSettings {
   readonly longLogBatches: number;
   readonly compacts: boolean;
   readonly erases: boolean;
+  readonly hasGuests?: boolean;
   readonly diskStallMs: number;
   /** How long an admin who erases takes to read the log. An old space takes seconds. */
   readonly loadMs: number;
@@ -70,6 +71,7 @@ export function settingsOf(seed: string): YearSettings {
     longLogBatches: choose('longLogBatches', 8, 32, longLogBatches),
     compacts: choose('compacts', false, true),
     erases: choose('erases', false, true),
+    hasGuests: choose('hasGuests', false, true),
     diskStallMs: choose('diskStallMs', 10, 40, 150),
     loadMs: choose('loadMs', 20, 1000, 2000, 3000),
   };

@@ -16,6 +16,7 @@ import type { ErasurePort } from '../../replica/erasure-port.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { fileListIdOf } from '../files/list-id.ts';
 import { contentsOf, isSame, treesOf } from './contents.ts';
+import { tidyGuests } from './tidy-guests.ts';
 
 const knownKinds: readonly unknown[] = ['page', 'board', 'poll', 'bookings', 'lock', undefined];
 /** Without these, a card that has moved to another board could be there twice, and a seat be used again. */
@@ -70,6 +71,7 @@ export function tidy(editor: Editor, spaceId: SpaceId): void {
   }
   emptyMap(editor, catalogueId, documents.document(catalogueId).map('review'));
   tidyFiles(editor, fileListIdOf(spaceId));
+  tidyGuests(editor, catalogueId);
   for (const id of [...documents.documentIds()]) tidyValues(editor, id, documents.document(id).containers);
   tidyPictures(editor);
 }

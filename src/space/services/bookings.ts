@@ -6,6 +6,8 @@ import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { GroupService } from './group.ts';
 import { mailboxEntryOf } from '../mailbox/entry.ts';
+import { DecidedWishes } from '../../bookings/decided-wishes.ts';
+import { KnownDecisions } from '../../bookings/known-decisions.ts';
 
 export class BookingService implements Service {
   /** Undefined on a reader. */
@@ -57,6 +59,16 @@ export class BookingService implements Service {
         });
         this.#timers.add(cancel);
       },
+    });
+  }
+  /** For a caller that asks again by itself: a decision shows once it is stored. */
+  knownDecisions(): KnownDecisions {
+    const group = () => this.#runtime.replica.group;
+    return new KnownDecisions({
+      group,
+      decided: new DecidedWishes(group, () => undefined),
+      record: () => this.#group.decisions.record,
+      desk: () => this.desk,
     });
   }
   get usesMailbox(): boolean {

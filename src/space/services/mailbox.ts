@@ -21,7 +21,9 @@ import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until, within } from '../until.ts';
 import { mailboxEntryOf, switchedOffAt, writeMailboxEntry } from '../mailbox/entry.ts';
 import { MailboxFiles, type FilesSource } from '../mailbox/mailbox-files.ts';
-import type { MailboxPorts } from '../../mailbox/ports.ts';
+import type { MailboxPorts, Reply } from '../../mailbox/ports.ts';
+import type { Request } from '../../mailbox/messages.ts';
+import { GuestEndings } from '../../guests/members/endings.ts';
 
 /** Own changes are uploaded after a pause this long, so that the host does not see the rhythm of typing. */
 const quietMs = 2000;
@@ -38,6 +40,8 @@ const retryMs = 2000;
 const storedWithinMs = 2000;
 /** How long making a lock, or closing, waits for the mailbox: a slow host must prevent neither. */
 const catchUpMs = 10_000;
+
+const unreachable: Reply = { type: 'refused', reason: 'unreachable' };
 
 /** Everything that belongs to one key of the space. */
 interface Opened {
@@ -58,6 +62,8 @@ export interface MailboxOptions {
   readonly isOnByDefault?: boolean;
   /** Without it, no attached file is uploaded or fetched. */
   readonly files?: FilesSource;
+  /** While it returns true, no request is made. A mailbox would carry changes across a link that was cut on purpose. */
+  readonly isCutOff?: () => boolean;
 }
 
 export class MailboxService implements Mailbox, Service {
@@ -70,6 +76,9 @@ export class MailboxService implements Mailbox, Service {
   readonly #closing = new AbortController();
   #opened: Opened | undefined;
   #server: string | undefined;
+  /** Where the last fetch succeeded. `#server` changes while a fetch tries several. */
+  #fetchedFrom: string | undefined;
+  readonly #guestEndings = new GuestEndings(request => this.request(request));
   #isOffered: boolean | undefined;
   #isFirstFetchDone = false;
   #failure: MailboxFailure | undefined;
@@ -98,6 +107,7 @@ export class MailboxService implements Mailbox, Service {
       isUnattended: false,
       isOnByDefault: false,
       files: () => undefined,
+      isCutOff: () => false,
       ...options,
     };
     this.#quietMs = runtime.platform.host.traits().isMobile ? mobileQuietMs : quietMs;
@@ -160,6 +170,18 @@ export class MailboxService implements Mailbox, Service {
     if (opened?.replica !== this.#runtime.replica || opened.handover.state === 'pending') return false;
     if (!opened.files.isDelivered(own => opened.exchange.holds(own))) return false;
     return this.#failure !== 'not-offered' && this.#failure !== 'locked' && opened.exchange.holds(clock);
+  }
+
+  /** Like `holds`, without waiting for attached files or earlier keys. */
+  holdsChanges(clock: ReadonlyVectorClock): boolean {
+    return this.#opened?.replica === this.#runtime.replica && this.#opened.exchange.holds(clock);
+  }
+  /** A request to another mailbox on the same server. */
+  async request(request: Request): Promise<Reply> {
+    const { platform, replica, spaceId } = this.#runtime;
+    if (this.#isOffered === false) return { type: 'refused', reason: 'not-offered' };
+    if (this.#fetchedFrom === undefined || !replica.isOnline || this.#options.isCutOff()) return unreachable;
+    return (await platform.load.mailbox(spaceId)).request(this.#fetchedFrom, request, this.#closing.signal);
   }
 
   /** This copy has all that the mailbox of the space's present key held at the last fetch. */
@@ -333,6 +355,7 @@ export class MailboxService implements Mailbox, Service {
     let failure = await this.#fetch(exchange);
     this.#isFetched = failure === undefined;
     this.#fetchedInto = replica;
+    if (this.#isFetched) this.#fetchedFrom = this.#server;
     if (failure === undefined && this.#options.isOnByDefault && this.#entry === undefined) this.setOn(true);
     if (failure === undefined && this.#mayPut) await this.#handOver(opened);
     if (failure === undefined && this.#uploads) {
@@ -358,6 +381,7 @@ export class MailboxService implements Mailbox, Service {
       const { codes } = await this.#runtime.locks.load();
       if (this.#isFetched) await codes.deposit(opened.ports, checksAll);
     }
+    await this.#guestEndings.send(replica.document(this.#catalogue), replica.gate, checksAll);
     if (!driver.isClosed) await this.#notes?.keepSummaries(keys.name, exchange.summaries);
     return failure;
   }
@@ -370,7 +394,10 @@ export class MailboxService implements Mailbox, Service {
     const [{ replica }, keys] = [runtime, mailboxKeysOf(nobleCrypto, runtime.keys.storage)];
     const ports = portsOf(runtime, {
       ...adapter,
-      request: request => adapter.request(this.#server ?? '', request, this.#closing.signal),
+      request: request =>
+        this.#options.isCutOff()
+          ? unreachable
+          : adapter.request(this.#server ?? '', request, this.#closing.signal),
       uploadKey: name => notes.uploadKey(name),
     });
     await replica.loadIndex();

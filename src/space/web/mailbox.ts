@@ -5,6 +5,7 @@ import { nobleCrypto } from '../../sync/crypto.ts';
 import { openBackup, sealBackup } from '../backup/sealed-backup.ts';
 import type { MailboxAdapter } from '../mailbox/ports.ts';
 import { requestOf } from './mailbox-http.ts';
+import { aesGcm } from './aes-gcm.ts';
 
 export function webMailbox(notes: MailboxAdapter['notes']): MailboxAdapter {
   const { subtle } = crypto;
@@ -18,12 +19,7 @@ export function webMailbox(notes: MailboxAdapter['notes']): MailboxAdapter {
       const opened = await openBackup(nobleCrypto, key, file);
       return opened.ok ? opened.backup : undefined;
     },
-    cipher: async (operation, key, bytes) => {
-      const imported = await subtle.importKey('raw', new Uint8Array(key), 'AES-GCM', false, [operation]);
-      return new Uint8Array(
-        await subtle[operation]({ name: 'AES-GCM', iv: new Uint8Array(12) }, imported, new Uint8Array(bytes)),
-      );
-    },
+    cipher: aesGcm,
     newUploadKey: async () => {
       const pair = await subtle.generateKey('Ed25519', true, ['sign']);
       return {

@@ -1,0 +1,425 @@
+/** Guest links, with the real server, ciphers and limits. With PEERLOOM_SHOTS=DIR each screen is saved there. */
+import { randomBytes } from 'node:crypto';
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Browser, Page } from '@playwright/test';
+import { createSignalingServer } from '../signaling-server/server.ts';
+import { GuestClient } from '../src/guests/client.ts';
+import { decodeFragment } from '../src/guests/keys.ts';
+import { aesGcm } from '../src/space/web/aes-gcm.ts';
+import { requestOf } from '../src/space/web/mailbox-http.ts';
+import { nobleCurves } from '../src/sync/locks/noble-curves.ts';
+import { askToRemove, pressAndFollow } from './access-screens.ts';
+import { axeSource, faultsOf } from './axe.ts';
+import { Booker } from './booking.ts';
+import { releasedPath } from './released/unpack.ts';
+import { freePort } from './server.ts';
+import { expect, test as base } from './test.ts';
+import { Writer } from './writer.ts';
+
+const test = base.extend<{ folder: string }>({
+  // An automatic fixture is set up first, so the folder is removed after the servers have stopped.
+  folder: [
+    async ({}, use) => {
+      const folder = await mkdtemp(join(tmpdir(), 'peerloom-guests-'));
+      await use(folder);
+      await rm(folder, { recursive: true, force: true });
+    },
+    { auto: true },
+  ],
+});
+
+const berlin = { timezoneId: 'Europe/Berlin', reducedMotion: 'reduce' } as const;
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const main = (page: Page) => page.getByRole('main');
+const markup = '=1+1 <b>**Ravi**</b>';
+
+async function look(page: Page, name: string): Promise<void> {
+  if (await page.evaluate(() => !('axe' in globalThis))) await page.evaluate(axeSource);
+  expect.soft(await faultsOf(page, name)).toEqual([]);
+  const folder = process.env.PEERLOOM_SHOTS;
+  if (folder !== undefined) await page.screenshot({ path: join(folder, `${name}.png`) });
+}
+async function member(browser: Browser, url: string, name: string): Promise<Booker> {
+  const context = await browser.newContext({ ...berlin, permissions: ['clipboard-read', 'clipboard-write'] });
+  return new Booker(await Writer.open(context, url, name), name);
+}
+async function phone(
+  browser: Browser,
+  link: string,
+  locale = 'en-GB',
+  colorScheme: 'light' | 'dark' = 'light',
+): Promise<Page> {
+  const context = await browser.newContext({
+    ...berlin,
+    locale,
+    colorScheme,
+    viewport: { width: 375, height: 800 },
+    isMobile: true,
+    hasTouch: true,
+  });
+  const page = await context.newPage();
+  await page.goto(link);
+  return page;
+}
+async function ask(guest: Page, name: string, slot: string): Promise<void> {
+  await guest.locator('#name').fill(name);
+  await button(guest, new RegExp(`: ${slot}`)).tap();
+  await expect(main(guest)).toContainText(/Sent\.|Gesendet\.|Envoyé\./);
+}
+/** Reloads until it says so: a page that waits for nothing looks only once a minute. */
+const comesToSay = (guest: Page, text: string) =>
+  expect(async () => {
+    await guest.reload();
+    await expect(main(guest)).toContainText(text, { timeout: 3000 });
+  }).toPass({ timeout: 60_000 });
+
+async function choose(page: Page, menu: string | RegExp, item: string): Promise<void> {
+  await button(page, menu).click();
+  await page.getByRole('menuitem', { name: item }).click();
+}
+async function makeLink(page: Page, title: string, showsNames = false): Promise<string> {
+  await choose(page, `${title}: more`, 'Guest link…');
+  if (showsNames) await page.getByLabel('Show everyone’s names').check();
+  await button(page, 'Make a guest link').click();
+  await expect(page.getByRole('dialog')).toContainText('Guests see the latest version');
+  const link = await page.getByRole('textbox', { name: 'Guest link' }).inputValue();
+  await page.keyboard.press('Escape');
+  return link;
+}
+async function addDate(page: Page, text: string): Promise<void> {
+  await page.getByRole('textbox', { name: /^Add (an answer|what can)/ }).fill(text);
+  await page.keyboard.press('Enter');
+  await button(page, 'Add 1 date').click();
+}
+async function makePoll({ page }: Booker): Promise<void> {
+  await choose(page, 'New document', 'Poll');
+  await page.getByRole('textbox', { name: 'Name of the poll' }).fill('Party');
+  for (const day of [3, 10]) await addDate(page, `${String(day)} April 2038 18:00-20:00`);
+}
+async function makeShifts(ana: Booker): Promise<string> {
+  await ana.makeSheet('Shifts');
+  for (const slot of ['Grill', 'Cakes']) await addDate(ana.page, `${slot} 3 April 2038 18:00-20:00`);
+  return makeLink(ana.page, 'Shifts');
+}
+async function scripted(link: string): Promise<GuestClient> {
+  const { signal } = new AbortController();
+  const client = new GuestClient(
+    {
+      curves: nobleCurves,
+      cipher: aesGcm,
+      randomBytes,
+      storage: new Map(),
+      host: request => requestOf(link, request, signal),
+    },
+    decodeFragment(new URL(link).hash.slice(1))!,
+  );
+  await client.refresh();
+  return client;
+}
+
+test('three guests answer on phones while the organiser is away, two of them for the last place', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const server = await startServer(['--mailboxes', folder]);
+  const ana = await member(browser, server.url, 'Anastasia');
+  await ana.writer.type('Minutes of the committee');
+  const link = await makeShifts(ana);
+  const laptop = ana.page.context();
+  await ana.page.close();
+
+  const pia = await phone(browser, link);
+  const quin = await phone(browser, link, 'de-DE', 'dark');
+  const ravi = await phone(browser, link, 'fr-FR');
+  await ask(pia, 'Philippa', 'Grill');
+  await ask(quin, 'Quentin', 'Grill');
+  await ask(ravi, markup, 'Cakes');
+  await expect(main(pia)).toContainText(/Updated [^]* waits for an organiser/);
+  await expect(main(quin)).toContainText('Antworten anderer: 1');
+  await look(ravi, 'guest-sent');
+
+  const back = new Booker(await Writer.open(laptop, server.url), ana.name);
+  const { page } = back;
+  await expect(main(pia)).toContainText('Confirmed.');
+  await expect(main(quin)).toContainText('Vergeben.');
+  await expect(main(ravi)).toContainText('Confirmé.');
+  await look(quin, 'guest-taken');
+  await back.go('Shifts Has a guest link');
+  await expect(back.bookable('Grill')).toContainText('Philippa (guest)');
+  await expect(back.bookable('Cakes')).toContainText(markup);
+  await look(page, 'sheet');
+  await button(page, /^What’s new/).click();
+  await expect(page.getByRole('dialog')).toContainText(/Guests answered.*Philippa.*Quentin/);
+  await page.keyboard.press('Escape');
+  const paper = () =>
+    page.evaluate(() => {
+      dispatchEvent(new Event('beforeprint'));
+      const text = document.querySelector('.print-sheet')?.textContent;
+      dispatchEvent(new Event('afterprint'));
+      return text ?? '';
+    });
+  await expect.poll(paper).toContain(`${markup} (guest)`);
+  await choose(page, 'Shifts: more', 'Export');
+  await page.getByRole('radio', { name: /CSV/ }).check();
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save').click()]);
+  expect(await readFile(await file.path(), 'utf8')).toContain(`"'${markup} (guest)"`);
+  await page.keyboard.press('Escape');
+
+  // GUEST1, GUEST2: all that the link decrypts, and all that the host has.
+  const ids = await page.evaluate(() => {
+    const { session } = globalThis.peerloom!;
+    return [
+      session.spaceId,
+      session.deviceId,
+      ...session.replica.clock.keys(),
+      ...session.catalogue.document.map('documents').keys(),
+    ];
+  });
+  const hidden = ['Minutes', 'Anastasia', 'Philippa', 'Quentin', '*Ravi*', ...ids];
+  const view = JSON.stringify((await scripted(link)).view);
+  expect(['Grill', ...hidden].filter(word => view.includes(word))).toEqual(['Grill']);
+  const files = await readdir(folder, { recursive: true });
+  const disk = (
+    await Promise.all(files.map(name => readFile(join(folder, name), 'latin1').catch(() => '')))
+  ).join();
+  expect(disk.length).toBeGreaterThan(view.length);
+  expect(['Grill', 'Shifts', ...hidden].filter(word => disk.includes(word))).toEqual([]);
+
+  const tablet = await phone(browser, await pia.getByLabel('Your personal link').inputValue(), 'es-MX');
+  await expect(tablet.getByLabel('Tu nombre')).toHaveValue('Philippa');
+  await button(tablet, /^Cancelar/).tap();
+  await expect(back.bookable('Grill')).not.toContainText('Philippa');
+
+  await button(page, 'Guest link…').click();
+  await button(page, 'Copy a reminder').click();
+  await expect
+    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+    .toContain(`“Shifts”. No account is needed.\n${link}`);
+  await page.getByLabel('Select all').check();
+  await page.setViewportSize({ width: 375, height: 800 });
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await look(page, 'dialog');
+  await button(page, 'Remove selected…').click();
+  await button(page, 'Remove').click();
+  await comesToSay(ravi, 'Supprimé.');
+  await expect(back.bookable('Cakes')).not.toContainText('Ravi');
+  await button(page, 'End link…').click();
+  await button(page, 'End link').click();
+  await comesToSay(pia, 'This link has ended');
+  expect(back.writer.errors).toEqual([]);
+});
+
+test('with an always-on copy the last place is decided without the organiser', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const args = ['--mailboxes', join(folder, 'mailboxes')];
+  const first = await startServer(args);
+  const ana = await member(browser, first.url, 'Ana');
+  const link = await makeShifts(ana);
+  await first.stop();
+  await startServer(
+    [...args, '--keep', await ana.writer.shareLink(), '--data', join(folder, 'copy')],
+    first.port,
+  );
+  const deciders = async () => {
+    const view = await ana.group();
+    return view?.isChanging === false && view.voters.map(({ isAlwaysOn }) => isAlwaysOn);
+  };
+  await expect.poll(deciders, { timeout: 150_000 }).toEqual([true]);
+  await ana.page.close();
+  const pia = await phone(browser, link);
+  const quin = await phone(browser, link);
+  await expect(button(quin, /^Book: Grill/)).toBeVisible();
+  // Quin's page keeps showing the place as free.
+  await quin.context().setOffline(true);
+  await ask(pia, 'Pia', 'Grill');
+  await quin.getByLabel('Your name').fill('Quin');
+  await button(quin, /^Book: Grill/).tap();
+  await expect(main(quin)).toContainText('Not sent yet.');
+  await quin.context().setOffline(false);
+  await expect(main(pia)).toContainText('Confirmed.');
+  await expect(main(quin)).toContainText('Taken.');
+});
+
+test('200 guests behind one address count once, for two members and a tab of c55d35de', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const ports = [await freePort(), await freePort()] as const;
+  const origins = ports.map(port => `http://localhost:${String(port)}`);
+  const server = await startServer(
+    ['--mailboxes', folder, ...origins.flatMap(origin => ['--origin', origin])],
+    ports[0],
+  );
+  const ana = await member(browser, server.url, 'Ana');
+  await makePoll(ana);
+  const link = await makeLink(ana.page, 'Party');
+  const invitation = await ana.writer.shareLink();
+  const bo = await member(browser, invitation, 'Bo');
+  await bo.go('Party');
+  // A cut link stops the mailbox too. Both then find all answers at the same moment.
+  await ana.writer.switchLinks(['Bo'], false);
+  await bo.page.context().setOffline(true);
+  const guests = await Promise.all(
+    Array.from({ length: 200 }, async (_, n) => {
+      const html = await (await fetch(link)).text();
+      for (const [asset] of html.matchAll(/assets\/[\w.-]+/g)) {
+        const response = await fetch(new URL(asset, link));
+        await response.arrayBuffer();
+        expect(response.status).toBe(200);
+      }
+      const guest = await scripted(link);
+      const [first, second] = guest.view?.content.kind === 'poll' ? guest.view.content.items : [];
+      await guest.reply(`Parent ${String(n)}`, {
+        [first!.id]: 'y',
+        [second!.id]: n < 50 ? 'y' : n < 80 ? 'm' : 'n',
+      });
+      return guest;
+    }),
+  );
+  expect(new Set(guests.map(({ delivery }) => delivery))).toEqual(new Set(['sent']));
+  await bo.page.context().setOffline(false);
+  await ana.writer.switchLinks(['Bo'], true);
+  await Promise.all(
+    [ana, bo].map(({ page }) =>
+      page.evaluate(async () => (await globalThis.peerloom!.session.guests!()).sync()),
+    ),
+  );
+  const totals = [/\b200 yes/, /\b50 yes.*\b30 if/];
+  for (const { page } of [ana, bo]) await expect(page.locator('ws-poll .sum')).toHaveText(totals);
+  await expect.poll(async () => Object.keys((await scripted(link)).view?.receipts ?? {}).length).toBe(200);
+  await Promise.all(guests.map(guest => guest.refresh()));
+  expect(new Set(guests.map(({ delivery }) => delivery))).toEqual(new Set(['received']));
+  expect(JSON.stringify(guests[0]?.view)).not.toContain('Parent');
+  expect(server.warned).toBe('');
+  await bo.page.close();
+
+  const released = await createSignalingServer({
+    distDir: releasedPath('c55d35de', 'app'),
+    port: ports[1],
+    also: [server.url.replace('http', 'ws')],
+  });
+  try {
+    const old = await member(browser, `${origins[1]!}/s${new URL(invitation).hash}`, 'Old');
+    await old.go('Party');
+    await expect(old.page.locator('ws-poll .sum')).toHaveText(totals);
+  } finally {
+    await released.close();
+  }
+});
+
+test('a moved date asks members and guests again, a cut link stays a partition, and a lock names the links that it ends', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const server = await startServer(['--mailboxes', folder]);
+  const ana = await member(browser, server.url, 'Ana');
+  const { page } = ana;
+  await makePoll(ana);
+  const link = await makeLink(page, 'Party', true);
+  const bo = await member(browser, await ana.writer.shareLink(), 'Bo');
+  await bo.go('Party');
+  await button(bo.page, /^Yes: /)
+    .first()
+    .click();
+  await button(bo.page, /^No: /).last().click();
+  const pia = await phone(browser, link);
+  await pia.getByLabel('Your name').fill(markup);
+  await pia.getByLabel('Yes').first().check();
+  await pia.getByLabel('No', { exact: true }).last().check();
+  await button(pia, 'Send').tap();
+  await expect(main(pia)).toContainText(`Yes: 2 · ${markup} · Bo`);
+  await look(pia, 'guest-poll');
+
+  await choose(page, /^Sat 3 Apr.*more/, 'Edit…');
+  await page.getByLabel('Date', { exact: true }).fill('2038-04-30');
+  await button(page, 'Save').click();
+  await button(page, 'Move it').click();
+  await expect(main(bo.page)).toContainText('Moved from Sat 3 Apr 2038');
+  await expect(bo.page.locator('ws-poll .sum')).toHaveCount(0);
+  await button(bo.page, /^What’s new/).click();
+  await expect(bo.page.getByRole('dialog')).toContainText('Ana asks about a new date');
+  await expect(bo.page.getByRole('dialog')).toContainText('moved “Sat 3 Apr');
+  await bo.page.keyboard.press('Escape');
+  await button(bo.page, 'Coming up').click();
+  await expect(bo.page.getByRole('dialog')).toContainText('Party');
+  await bo.page.keyboard.press('Escape');
+  await comesToSay(pia, 'Not answered yet');
+  await look(page, 'moved');
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(bo.page.locator('ws-poll .sum')).toHaveText([/2 yes/]);
+  await expect(button(bo.page, /^Yes: /)).toHaveCount(2);
+
+  await ana.writer.switchLinks(['Bo'], false);
+  await button(bo.page, /^Yes: /)
+    .last()
+    .click();
+  await expect
+    .poll(() => bo.page.evaluate(async () => (await globalThis.peerloom?.session.mailbox?.sync())?.isCurrent))
+    .toBe(true);
+  await page.evaluate(() => globalThis.peerloom?.session.mailbox?.sync());
+  await expect(page.locator('ws-poll .sum')).toHaveCount(1);
+  await ana.writer.switchLinks(['Bo'], true);
+  await expect(page.locator('ws-poll .sum')).toHaveCount(2);
+
+  await askToRemove(ana.writer, 'Bo');
+  await expect(page.getByRole('dialog')).toContainText('This ends the guest link of “Party”');
+  await pressAndFollow(ana.writer, 'Remove Bo');
+  await comesToSay(pia, 'This link has ended');
+});
+
+test('a page is published on request, refused by name if too large, and withdrawn by erasing', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const server = await startServer(['--mailboxes', folder]);
+  const { page, writer } = await member(browser, server.url, 'Ana');
+  const other = 'ab'.repeat(16);
+  await writer.editor.click();
+  await page.keyboard.insertText(
+    `# Trip\n\nBring **boots**, see [the map](https://example.org/) and [this](peerloom:${other}). ![Hut](peerloom:${other})\n\n<!-- private -->\n\n<img src=x>\n\n- [x] Bus\n\n| Day | Place |\n| --- | --- |\n| Sat | Hut |\n\nEnd`,
+  );
+  const link = await makeLink(page, 'Trip');
+  const pia = await phone(browser, link);
+  await expect(pia.getByRole('cell', { name: 'Hut' })).toBeVisible();
+  await expect(pia.getByRole('link')).toHaveText(['the map']);
+  await expect(main(pia)).toContainText('<img src=x>');
+  await look(pia, 'guest-page');
+  expect(JSON.stringify((await scripted(link)).view)).not.toMatch(/private|abababab/);
+
+  await writer.append(' and rain');
+  await expect(page.locator('ws-guest-bar')).toContainText('Guests see an earlier version');
+  await button(page, 'Share').click();
+  await look(page, 'share');
+  await page.getByRole('dialog').getByRole('button', { name: 'Guest link…' }).click();
+  await button(page, 'Publish changes').click();
+  await comesToSay(pia, 'End and rain');
+  await page.keyboard.press('Escape');
+  await writer.append(' ');
+  await page.keyboard.insertText(
+    randomBytes(60_000)
+      .toString('hex')
+      .replace(/.{200}/g, '$&\n\n'),
+  );
+  await button(page, 'Guest link…').click();
+  await button(page, 'Publish changes').click();
+  await expect(page.getByRole('dialog')).toContainText('“Trip” is too large for a guest link');
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('link', { name: 'Settings' }).click();
+  await button(page, 'Erase history…').click();
+  await expect(page.getByRole('dialog')).toContainText('This ends the guest link of “Trip”');
+  await button(page, 'Erase history').click();
+  await comesToSay(pia, 'This link has ended');
+  await pia.goto(link.slice(0, -9));
+  await expect(main(pia)).toContainText('This link is incomplete');
+  await look(pia, 'guest-broken');
+});

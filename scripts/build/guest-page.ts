@@ -1,0 +1,34 @@
+/** Builds the guests' page beside the app: one script and one style sheet, which share nothing with it. */
+import { readdirSync } from 'node:fs';
+import { build, type Plugin } from 'vite';
+
+/** `plugins`: what every page of ours is built with. */
+export function guestPageBeside(plugins: readonly Plugin[]): Plugin {
+  return {
+    name: 'peerloom-guest-page',
+    apply: 'build',
+    buildStart() {
+      if (!this.meta.watchMode) return;
+      for (const name of readdirSync('src/guests', { recursive: true, encoding: 'utf8' }))
+        this.addWatchFile(`src/guests/${name}`);
+    },
+    async writeBundle() {
+      const { outDir, target } = this.environment.config.build;
+      await build({
+        configFile: false,
+        logLevel: 'warn',
+        base: './',
+        publicDir: false,
+        plugins: [...plugins],
+        build: {
+          outDir,
+          target,
+          emptyOutDir: false,
+          modulePreload: false,
+          reportCompressedSize: false,
+          rolldownOptions: { input: 'guest.html', checks: { bundlerTimings: false } },
+        },
+      });
+    },
+  };
+}

@@ -1,0 +1,39 @@
+/** What other screens need of guest links, without loading their code. */
+import { listOf } from '../../ui/quantities.ts';
+import { tell } from '../../ui/tell.ts';
+import { quoted } from '../../workspace/model/agreed.ts';
+import { readCatalogue } from '../../workspace/model/catalogue.ts';
+import { titleOf } from '../../workspace/model/titles.ts';
+import { load } from '../chunks.ts';
+import { frameWords } from '../session/frame-words.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import type { ListedDocument } from './documents-controller.ts';
+
+export const guestLinkWords = {
+  open: 'Guest link…',
+  has: 'Has a guest link',
+  only: (title: string): string => `To share only ${quoted(title)}, without the rest of the space:`,
+};
+
+export const canHaveGuests = (session: SpaceSession, { kind }: ListedDocument): boolean =>
+  session.guests !== undefined && !session.isReader && ['page', 'poll', 'bookings'].includes(kind);
+
+export function openGuestLink(host: HTMLElement, session: SpaceSession, document: ListedDocument): void {
+  load
+    .guests()
+    .then(({ showGuestLink }) => showGuestLink(session, document))
+    .catch((error: unknown) => {
+      console.error(error);
+      tell(host, 'remark-made', frameWords.unloaded);
+    });
+}
+
+/** For a dialog that is about to make a lock. Empty if it ends no guest link. */
+export function guestLinksWarning(session: SpaceSession): string {
+  const linked = new Set(session.guestLinks?.().map(({ documentId }) => documentId));
+  if (linked.size === 0) return '';
+  const titles = readCatalogue(session.catalogue.document, session.firstPage)
+    .documents.filter(({ documentId }) => linked.has(documentId))
+    .map(({ documentId, title }) => quoted(title || titleOf(session.pageOf(documentId).text().split('\n'))));
+  return `This ends the guest ${titles.length === 1 ? 'link' : 'links'} of ${listOf(titles)}. Answers that were received stay, and you can make a new link afterwards.`;
+}

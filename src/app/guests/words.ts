@@ -1,0 +1,98 @@
+/** What organisers read about guest links. */
+import { guestLimits } from '../../guests/limits.ts';
+import type { LinkRefusal, LinkStatus } from '../../guests/members/service.ts';
+import { countOf } from '../../ui/quantities.ts';
+import { quoted } from '../../workspace/model/agreed.ts';
+import type { ListedDocument } from '../documents/documents-controller.ts';
+
+const { guests, pollAnswers, slots, requests, requestsPerGuest, links } = guestLimits;
+
+const byKind = {
+  poll: {
+    about:
+      'Guests can see and answer this poll, also while nobody is online. They see nothing else of the space.',
+    limits: `Up to ${String(guests)} guests and ${String(pollAnswers)} choices. Nothing stops one person from answering under several names.`,
+    size: `A poll can have ${String(pollAnswers)} choices`,
+    reminder: 'please answer',
+  },
+  bookings: {
+    about:
+      'Guests can ask for places on this sheet, and see nothing else of the space. Their requests are decided when a member is online, or within a minute if the space has an always-on copy.',
+    limits: `Up to ${String(guests)} guests, ${String(slots)} coming slots and ${requests.toLocaleString('en')} requests, with ${String(requestsPerGuest)} bookings for each guest.`,
+    size: `A sheet can have ${String(slots)} coming slots`,
+    reminder: 'please sign up for',
+  },
+  page: {
+    about:
+      'Guests can read this page as it is now, with any names in it, and nothing else of the space. They see later changes only when you publish them.',
+    limits: 'Up to about 15,000 words. Pictures, files and comments are left out.',
+    size: 'A page can have about 15,000 words',
+    reminder: 'please read',
+  },
+};
+export const wordsFor = ({ kind }: ListedDocument) =>
+  byKind[kind === 'poll' || kind === 'bookings' ? kind : 'page'];
+
+export function statusWords(status: LinkStatus | LinkRefusal, document: ListedDocument): string {
+  const title = quoted(document.shown);
+  const known: Partial<Record<typeof status, string>> = {
+    published: 'Guests see the latest version.',
+    publishing: 'Updating what guests see…',
+    'mailbox-off': 'Guests see no updates while the mailbox is off. Switch it on in Share.',
+    'no-key':
+      'Answers arrive here. This device can update what guests see once the link’s maker has been online.',
+    newer: 'A newer version of Peerloom serves this link. Reload to update.',
+    'too-large': `${title} is too large for a guest link. ${wordsFor(document).size}, and must fit 48 kB when compressed.`,
+    tally: `${title} is a tally. Guests can answer only a poll with votes.`,
+    kind: `${title} can’t be shown to guests.`,
+    'too-many': `A space can have ${String(links)} guest links. End one first.`,
+    'not-offered':
+      'Guest links need mailboxes, and this server offers none. Its host can start it with --mailboxes.',
+    'not-writer': 'This device can’t change the space at the moment. Try again shortly.',
+  };
+  return (
+    known[status] ??
+    `The server ${status.endsWith('-full') ? 'has no room' : 'can’t be reached'}, so guests may not see the latest version.`
+  );
+}
+
+export const words = {
+  title: (name: string): string => `Guest link for ${quoted(name)}`,
+  close: 'Close',
+  showNames: 'Show everyone’s names to guests',
+  earlierNames: 'That includes the guests who have answered already.',
+  names: (areShown: boolean): string =>
+    areShown ? 'Guests see everyone’s names.' : 'Guests see totals, and no names.',
+  mailbox: 'This switches the space’s mailbox on. The server can read neither the space nor the answers.',
+  create: 'Make a guest link',
+  link: 'Guest link',
+  localOnly: 'This link only works on this computer, because Peerloom runs here as “localhost”.',
+  copy: 'Copy link',
+  copyReminder: 'Copy a reminder',
+  reminder: (document: ListedDocument, href: string): string =>
+    `Reminder: ${wordsFor(document).reminder} ${quoted(document.shown)}. No account is needed.\n${href}`,
+  copied: 'Copied.',
+  notCopied: 'The browser didn’t allow copying. Select the link and copy it.',
+  outdated: 'Guests see an earlier version.',
+  update: 'Publish changes',
+  end: 'End link…',
+  endQuestion: {
+    title: 'End this guest link?',
+    text: 'It stops working for everyone, for good. Answers and bookings stay.',
+    no: 'Keep it',
+    yes: 'End link',
+  },
+  ending: 'The old link still opens until this device reaches the server.',
+  answered: (count: number): string => `${countOf(count, 'guest')} answered`,
+  full: 'No more guests can answer.',
+  withdrawn: '(withdrawn)',
+  all: 'Select all',
+  remove: 'Remove selected…',
+  removeQuestion: (count: number) => ({
+    title: `Remove ${countOf(count, 'answer')}?`,
+    text: 'Their votes are deleted and their bookings cancelled. This can’t be undone, but they can answer again while the link works.',
+    no: 'Keep',
+    yes: 'Remove',
+  }),
+  shared: 'Shared with guests.',
+};

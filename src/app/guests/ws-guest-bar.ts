@@ -1,0 +1,71 @@
+/** Above a document that has a guest link, so that nobody writes in it without knowing. */
+import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
+import { customElement, property, state } from 'lit/decorators.js';
+import { hasRoom } from '../../guests/members/records.ts';
+import type { GuestService } from '../../guests/members/service.ts';
+import { base } from '../../ui/base.styles.ts';
+import { Following } from '../../ui/following.ts';
+import type { ListedDocument } from '../documents/documents-controller.ts';
+import { guestLinkWords, openGuestLink } from '../documents/guest-links.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { isOutdated } from './page-copy.ts';
+import { statusWords, words } from './words.ts';
+
+@customElement('ws-guest-bar')
+export class WsGuestBar extends LitElement {
+  static override styles = [
+    base,
+    css`
+      section {
+        display: flex;
+        align-items: center;
+        justify-content: space-between;
+        gap: 12px;
+        min-height: 44px;
+        padding: 0 16px;
+        border-bottom: 1px solid var(--line);
+        background: var(--shade);
+        color: var(--ink-2);
+        font-size: 14px;
+        line-height: 20px;
+        overflow-wrap: anywhere;
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) session!: SpaceSession;
+  @property({ attribute: false }) document: ListedDocument | undefined;
+  @state() private service: GuestService | undefined;
+  readonly #following = new Following<GuestService>(this, service =>
+    service.subscribe(() => this.requestUpdate()),
+  );
+
+  protected override firstUpdated(): void {
+    void this.session.guests?.().then(service => {
+      this.service = service;
+      this.#following.follow(service);
+    });
+  }
+
+  override render(): TemplateResult | typeof nothing {
+    const { service, session, document } = this;
+    const link = service?.links.find(({ documentId }) => documentId === document?.documentId);
+    if (!service || !document || !link || session.isReader) return nothing;
+    return html`<section aria-label=${words.shared}>
+      <p>
+        <b>${words.shared}</b>
+        ${isOutdated(session, link) ? words.outdated : statusWords(service.statusOf(link), document)}
+        ${hasRoom(session.valuesOf(link.documentId).document) ? nothing : words.full}
+      </p>
+      <button type="button" class="button quiet" @click=${() => openGuestLink(this, session, document)}>
+        ${guestLinkWords.open}
+      </button>
+    </section>`;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ws-guest-bar': WsGuestBar;
+  }
+}

@@ -1,0 +1,67 @@
+/** A guest's whole answer. Its author is a stranger, so every field is checked (GUEST4). */
+import { plainLine } from '../base/plain-line.ts';
+import { guestLimits } from './limits.ts';
+
+/** Yes, if need be, no. */
+export type GuestReply = 'y' | 'm' | 'n';
+
+export interface GuestRequest {
+  /** The id of an item of the view. */
+  readonly item: string;
+  /** 0: any. */
+  readonly place: number;
+  /** The revision that first had it. The group decides a request once, so asking again needs another. */
+  readonly since: number;
+}
+
+export interface GuestAnswer {
+  /** From 1. */
+  readonly revision: number;
+  readonly name: string;
+  /** By the id of an item. */
+  readonly replies: Readonly<Record<string, GuestReply>>;
+  readonly requests: readonly GuestRequest[];
+}
+
+export const cleanGuestName = (name: string): string =>
+  plainLine(
+    name
+      .replace(/\s+/g, ' ')
+      .slice(0, guestLimits.nameLength)
+      .replace(/\p{Cs}/gu, ''),
+  );
+
+/** An item's id is a hash of its node, and then one of its time. This is the part that stays if it is moved. */
+export const nodeHashOf = (item: string): string => item.slice(0, 10);
+export const requestKeyOf = ({ item, place, since }: GuestRequest): string => [item, place, since].join();
+
+const isItem = (value: unknown): value is string => typeof value === 'string' && /^[0-9a-f]{16}$/.test(value);
+const isUpTo = (value: unknown, max: number): value is number =>
+  typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= max;
+
+export function parseAnswer(json: string): GuestAnswer | undefined {
+  try {
+    const { revision, name, replies, requests } = JSON.parse(json) as GuestAnswer;
+    const given = Object.entries(replies);
+    const answer = {
+      revision,
+      name: cleanGuestName(name),
+      replies: Object.fromEntries(given),
+      requests: requests.map(({ item, place, since }) => ({ item, place, since })),
+    };
+    const isValid =
+      isUpTo(revision, guestLimits.revisions) &&
+      revision > 0 &&
+      answer.name !== '' &&
+      given.length <= guestLimits.pollAnswers &&
+      given.every(([item, reply]) => isItem(item) && ['y', 'm', 'n'].includes(reply)) &&
+      requests.length <= guestLimits.requestsPerGuest &&
+      requests.every(
+        ({ item, place, since }) => isItem(item) && isUpTo(place, 0xffff) && isUpTo(since, revision),
+      );
+    return isValid ? answer : undefined;
+  } catch {
+    // It is no JSON, or a field has another type.
+    return undefined;
+  }
+}

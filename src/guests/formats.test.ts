@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { toHex } from '../base/bytes.ts';
+import { aesGcm } from '../space/web/aes-gcm.ts';
+import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCurves as curves } from '../sync/locks/noble-curves.ts';
+import { parseAnswer, type GuestAnswer } from './answer.ts';
+import { decodeFragment, encodeFragment } from './keys.ts';
+import { openAnswer, sealAnswer } from './sealed-answer.ts';
+import { endingOf, openView, sealView, type View } from './view.ts';
+
+const keyOf = (byte: number) => new Uint8Array(32).fill(byte);
+const tools = { curves, cipher: aesGcm, randomBytes: () => keyOf(9) };
+const link = { secret: keyOf(1), publisher: curves.signingKeyOf(keyOf(2)) };
+const item = 'ab'.repeat(8);
+const answer: GuestAnswer = { revision: 1, name: 'Pia', replies: { [item]: 'y' }, requests: [] };
+
+test('a link that is cut short or has grown is no link', () => {
+  const fragment = encodeFragment(link);
+  expect(decodeFragment(fragment)).toEqual(link);
+  for (const broken of ['', fragment.slice(0, -3), `${fragment}AAAA`, `B${fragment.slice(1)}`, '%%'])
+    expect(decodeFragment(broken)).toBeUndefined();
+});
+
+test('[GUEST3] only the publishing key makes a view or an ending', async () => {
+  const view = { title: 'Party' } as View;
+  const open = async (key: Uint8Array) => [
+    await openView(tools, link, await sealView(tools, link, key, view)),
+    await openView(tools, link, endingOf(tools, key)),
+  ];
+  expect(await open(keyOf(2))).toEqual([view, 'ended']);
+  expect(await open(keyOf(3))).toEqual(['damaged', 'damaged']);
+});
+
+test('[GUEST2] [GUEST4] an answer opens only whole, with the inbox’s key, and for its own link', async () => {
+  const bytes = await sealAnswer(tools, link, keyOf(4), curves.sealingKeyOf(keyOf(5)), answer);
+  const open = (sealed = bytes, secret = keyOf(5), keys = link) =>
+    openAnswer(tools, keys, sealed, key => curves.agree(secret, key));
+  expect((await open())?.answer).toEqual(answer);
+  // Version 1 is released: these must not change.
+  expect([(await open())?.id, toHex(nobleCrypto.sha256(bytes))]).toMatchInlineSnapshot(`
+    [
+      "9e579e57cd116d69eb6a259e855de7b5",
+      "e42bf24d71efacc001747b91e7bafa015a0519e212856f2e46e115f09f0a25b8",
+    ]
+  `);
+  expect(await open(bytes, link.secret)).toBeUndefined();
+  expect(await open(bytes, keyOf(5), { ...link, publisher: keyOf(6) })).toBeUndefined();
+  for (const length of [0, 20, 70, bytes.length - 1])
+    expect(await open(bytes.slice(0, length))).toBeUndefined();
+});
+
+test.each<object>([
+  { revision: 0 },
+  { revision: 1.5 },
+  { revision: 101 },
+  { revision: '1' },
+  { name: ' \u202e' },
+  { name: ['Pia'] },
+  { replies: null },
+  { replies: { constructor: 'y' } },
+  { replies: { [item]: 'yes' } },
+  { requests: [null] },
+  { requests: [{ item, place: -1, since: 1 }] },
+  { requests: Array(21).fill({ item, place: 0, since: 1 }) },
+])('[GUEST4] malformed answer %# is skipped', change => {
+  expect(parseAnswer(JSON.stringify({ ...answer, ...change }))).toBeUndefined();
+});

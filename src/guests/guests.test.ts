@@ -1,0 +1,309 @@
+/** Guest links on whole runtimes in virtual time. The stand-in cipher hides nothing; formats.test.ts has the real one. */
+import { expect, test } from 'vitest';
+import { firstPageIdOf, type DocumentId } from '../base/ids.ts';
+import { readBookings, sheetTree } from '../bookings/booking-sheet.ts';
+import { diskOf, mailboxesOf } from '../sim/year/erasures.ts';
+import { itemsOf, openAsGuest } from '../sim/year/guest.ts';
+import { addGuestDocuments, pollId, shiftsId } from '../sim/year/guests.ts';
+import { Member } from '../sim/year/member.ts';
+import type { VirtualWorld } from '../sim/year/world.ts';
+import { inClub, keepOnly, visit } from '../space/services/club.testing.ts';
+import { nobleCrypto } from '../sync/crypto.ts';
+import { encodeSpan } from '../ui/time-span.ts';
+import { removeDocument } from '../workspace/model/catalogue.ts';
+import { addAnswer, pollTree, readPoll } from '../workspace/model/poll.ts';
+import type { GuestClient } from './client.ts';
+import { guestLimits } from './limits.ts';
+import { entryOf } from './members/links.ts';
+import { readGuests } from './members/records.ts';
+
+const rest = { tags: 'rest' };
+const roundsMs = 30_000;
+
+async function linkTo(
+  { guests }: Member,
+  ...wanted: Parameters<Member['guests']['create']>
+): Promise<string> {
+  const link = await guests.create(...wanted);
+  if (typeof link === 'string') throw new Error(link);
+  await guests.sync();
+  return guests.fragmentOf(link);
+}
+type Club = Record<'ana' | 'bo' | 'eli', Member> & {
+  world: VirtualWorld;
+  link: string;
+  pia: GuestClient;
+  settle: (...guests: GuestClient[]) => Promise<void>;
+};
+const withLink = (documentId: DocumentId, story: (club: Club) => Promise<void>, places?: number) =>
+  inClub(async (members, world) => {
+    addGuestDocuments(members.ana, places);
+    await world.sleep(3000);
+    const link = await linkTo(members.ana, documentId);
+    const pia = await openAsGuest(world, link);
+    const settle = async (...guests: GuestClient[]): Promise<void> => {
+      await world.sleep(roundsMs);
+      for (const guest of [pia, ...guests]) await guest.refresh();
+    };
+    await story({ ...members, world, link, pia, settle });
+  });
+const valuesOf = ({ runtime }: Member, id = pollId) => runtime.documents.valuesOf(id);
+const votersOn = (member: Member) =>
+  readPoll(valuesOf(member).document).answers.map(({ voters }) => voters.map(({ name }) => name).join());
+const sayYes = (guest: GuestClient, at: number, name = 'Pia') =>
+  guest.reply(name, { [itemsOf(guest)[at]!]: 'y' });
+const book = (guest: GuestClient, at: number, name = 'Pia') => guest.book(name, itemsOf(guest)[at]!);
+const statesOf = (...guests: GuestClient[]) =>
+  guests.flatMap(({ requests }) => requests.map(({ state }) => state));
+const removeAll = (member: Member, id: DocumentId) =>
+  member.guests.removeAnswers(
+    id,
+    readGuests(valuesOf(member, id).document).map(guest => guest.id),
+  );
+const later = encodeSpan({
+  startMs: Date.UTC(2031, 0),
+  endMs: Date.UTC(2031, 0, 2),
+  zone: 'UTC',
+  isAllDay: true,
+});
+
+test('[GUEST7] of two guests the first gets the last place, and only once the group has decided', () =>
+  withLink(shiftsId, async ({ ana, bo, world, link, pia, settle }) => {
+    await ana.runtime.close();
+    await book(pia, 0);
+    const quin = await openAsGuest(world, link);
+    await book(quin, 0, 'Quin');
+    expect([statesOf(pia, quin), quin.waiting]).toEqual([['sent', 'sent'], 1]);
+    await bo.visit();
+    await settle(quin);
+    expect([statesOf(pia, quin), quin.waiting]).toEqual([['received', 'received'], 0]);
+    await bo.runtime.close();
+    await ana.visit();
+    await settle(quin);
+    expect(statesOf(pia, quin)).toEqual(['confirmed', 'taken']);
+
+    const laptop = await openAsGuest(world, pia.personalFragment);
+    await laptop.cancel(laptop.answer.name, laptop.requests[0]!);
+    await book(quin, 0, 'Quin');
+    expect(statesOf(laptop)).toEqual(['cancelling']);
+    await settle(quin);
+    expect([statesOf(pia), statesOf(quin)]).toEqual([[], ['confirmed']]);
+  }));
+
+test('[GUEST7] guests get every ticket, also one that is cancelled in the same round', rest, () =>
+  withLink(
+    shiftsId,
+    async ({ ana, world, link, pia, settle }) => {
+      await ana.runtime.close();
+      const guests = await Promise.all(Array.from({ length: 17 }, () => openAsGuest(world, link)));
+      for (const guest of guests) await book(guest, 2);
+      await ana.visit();
+      await settle(...guests);
+      expect(statesOf(...guests)).toEqual([...Array<string>(16).fill('confirmed'), 'taken']);
+      await guests[0]!.cancel('Quin', guests[0]!.requests[0]!);
+      await book(pia, 2);
+      await settle();
+      expect(statesOf(pia)).toEqual(['confirmed']);
+    },
+    16,
+  ),
+);
+
+test('[GUEST5] writers that take in different revisions while apart end with the later one', rest, () =>
+  withLink(pollId, async ({ ana, bo, world, pia, settle }) => {
+    ana.mailbox.setOn(false);
+    await visit(world, bo);
+    await sayYes(pia, 0);
+    await visit(world, ana);
+    await visit(world, ana);
+    await sayYes(pia, 1, 'Pia B');
+    await visit(world, bo);
+    expect([votersOn(ana), votersOn(bo)]).toEqual([
+      ['Pia (guest)', '', ''],
+      ['', 'Pia B (guest)', ''],
+    ]);
+    await Promise.all([ana.visit(), bo.visit()]);
+    await settle();
+    for (const member of [ana, bo]) expect(votersOn(member)).toEqual(['', 'Pia B (guest)', '']);
+    const written = ana.runtime.replica.delivered.length;
+    await settle();
+    expect(ana.runtime.replica.delivered.length).toBe(written);
+  }),
+);
+
+test('[GUEST6] a yes does not move with its date, and a closed poll takes nothing in', rest, () =>
+  withLink(pollId, async ({ ana, pia, settle }) => {
+    await sayYes(pia, 0);
+    await settle();
+    valuesOf(ana).transact(
+      document => void document.tree(pollTree).set(readPoll(document).answers[0]!.id, 'when', later),
+    );
+    await settle();
+    expect([votersOn(ana), pia.answer.replies]).toEqual([['', '', ''], {}]);
+    valuesOf(ana).transact(({ root }) => void root.set('closed', [['Ana', 1]]));
+    await sayYes(pia, 1);
+    await settle();
+    expect([votersOn(ana), pia.delivery]).toEqual([['', '', ''], 'sent']);
+  }),
+);
+
+test('[GUEST6] a request for a slot that has moved, or beyond the limit, is refused', rest, () =>
+  withLink(shiftsId, async ({ ana, pia, settle }) => {
+    for (const at of [0, 1, 2]) await book(pia, at);
+    valuesOf(ana, shiftsId).transact(document => {
+      document.root.set('limit', 1);
+      document.tree(sheetTree).set(readBookings(document, shiftsId).bookables[0]!.id, 'when', later);
+    });
+    await settle();
+    expect(statesOf(pia)).toEqual(['refused', 'confirmed', 'refused']);
+  }),
+);
+
+test('[GUEST8] a writer that was away publishes no older view', rest, () =>
+  withLink(pollId, async ({ ana, bo, world, pia, settle }) => {
+    await visit(world, bo);
+    valuesOf(ana).transact(document => void addAnswer(document, 'Never'));
+    await settle();
+    await ana.runtime.close();
+    const { view } = pia;
+    await bo.visit();
+    await settle();
+    expect([itemsOf(pia).length, pia.view]).toEqual([4, view]);
+  }),
+);
+
+test('[GUEST9] after the host has lost its folder, the view and an answer come back', rest, () =>
+  withLink(pollId, async ({ ana, world, link, pia, settle }) => {
+    await sayYes(pia, 0);
+    world.host.folder.clear();
+    expect((await openAsGuest(world, link)).state).toBe('missing');
+    await settle();
+    await settle();
+    expect([votersOn(ana)[0], pia.delivery]).toEqual(['Pia (guest)', 'received']);
+  }),
+);
+
+test('[GUEST10] a removed answer frees its place and stays out, and its guest can answer again', rest, () =>
+  withLink(shiftsId, async ({ ana, bo, pia, settle }) => {
+    await book(pia, 0);
+    await settle();
+    removeAll(ana, shiftsId);
+    await bo.visit();
+    await settle();
+    expect(pia.delivery).toBe('removed');
+    expect(readBookings(valuesOf(bo, shiftsId).document, shiftsId).wishes).toMatchObject([
+      { who: 'A guest', isWithdrawn: true },
+    ]);
+    await book(pia, 0);
+    await settle();
+    expect(statesOf(pia)).toEqual(['confirmed']);
+  }),
+);
+
+const endings: Record<string, (club: Club) => unknown> = {
+  'ending it': ({ ana }) => ana.guests.end(ana.guests.links[0]!),
+  'deleting its document': ({ ana }) =>
+    ana.catalogue.transact(catalogue => removeDocument(catalogue, pollId, { name: 'Ana', wallMs: 1 })),
+  'a removal': ({ ana, bo, world }) => keepOnly(world, ana, bo),
+  erasing: ({ ana }) => ana.runtime.locks.eraseHistory('Ana'),
+};
+test.for(Object.entries(endings))('[GUEST11] %s ends a link, and keeps the last answer', rest, ([, end]) =>
+  withLink(pollId, async club => {
+    const { ana, eli, world, link, pia, settle } = club;
+    await visit(world, eli);
+    await sayYes(pia, 0);
+    await end(club);
+    await settle();
+    await visit(world, eli);
+    expect([pia.state, (await openAsGuest(world, link)).state]).toEqual(['ended', 'ended']);
+    expect(votersOn(ana)[0]).toBe('Pia (guest)');
+  }),
+);
+
+test('[GUEST3] turning on reading keeps the link, and its key goes to writers only', rest, () =>
+  withLink(pollId, async ({ ana, bo, eli, world, pia, settle }) => {
+    const stay = [bo, eli].map(({ runtime }) => runtime.replica.deviceId);
+    await ana.runtime.locks.lock({ stay, name: 'Ana', keepsLink: true });
+    await settle();
+    await visit(world, new Member(world, 'Reader', ana.runtime.locks.link('read')));
+    const boxes = entryOf(ana.catalogue.document, ana.guests.links[0]!.id)
+      .keys()
+      .filter(key => key.startsWith('key/'));
+    expect(boxes).toEqual([...stay, ana.runtime.replica.deviceId, 'space'].sort().map(name => `key/${name}`));
+    await ana.runtime.close();
+    await sayYes(pia, 0);
+    await bo.visit();
+    await settle();
+    expect(pia.delivery).toBe('received');
+  }),
+);
+
+test(
+  '[GUEST12] erasing reaches published pages, keys, and removed and replaced names, also if the host is down',
+  rest,
+  () =>
+    withLink(shiftsId, async ({ ana, bo, eli, world, pia, settle }) => {
+      const page = { title: 'Plan', nodes: ['wordOfPage'], atMs: 1, hash: '' };
+      const reader = await openAsGuest(
+        world,
+        await linkTo(ana, firstPageIdOf(nobleCrypto, ana.runtime.spaceId), { page }),
+      );
+      const storage = new Map<string, string>();
+      const quin = await openAsGuest(world, await linkTo(ana, pollId, { showsNames: true }), storage);
+      await bo.visit();
+      await book(pia, 0, 'wordOfRemoved');
+      await sayYes(quin, 0, 'wordOfReplaced');
+      await settle();
+      await bo.runtime.close();
+      await sayYes(quin, 0, 'Quin');
+      removeAll(ana, shiftsId);
+      await settle();
+      const words = [
+        'wordOfPage',
+        'wordOfRemoved',
+        'wordOfReplaced',
+        ...ana.guests.links.map(({ secret }) => new TextDecoder('latin1').decode(secret)),
+      ];
+      const foundIn = (contents: string) => words.filter(word => contents.includes(word));
+      expect(foundIn(await diskOf(ana))).toEqual(words);
+
+      world.host.isDown = true;
+      expect(await ana.runtime.locks.eraseHistory('Ana')).toEqual({ ok: true });
+      await ana.runtime.close();
+      world.host.isDown = false;
+      for (const member of [ana, bo, eli]) await member.visit();
+      await settle(quin, reader);
+      for (const member of [ana, bo, eli]) expect(foundIn(await diskOf(member))).toEqual([]);
+      expect(foundIn(mailboxesOf(world, [ana, bo, eli]))).toEqual([]);
+      expect([pia.state, quin.state, reader.state]).toEqual(['ended', 'ended', 'ended']);
+      expect([...storage.values()].join()).not.toContain('Quin');
+      expect(votersOn(bo)[0]).toBe('Quin (guest)');
+    }),
+);
+
+test('[GUEST13] a full poll of dates fits with all names, and beyond the limits guests are told', rest, () =>
+  withLink(pollId, async ({ ana, world, pia, settle }) => {
+    const add = (count: number) =>
+      valuesOf(ana).transact(document => {
+        for (let n = 0; n < count; n++) addAnswer(document, `Day ${String(n)}`);
+      });
+    add(guestLimits.pollAnswers - 3);
+    const link = await linkTo(ana, pollId, { showsNames: true });
+    let last = pia;
+    for (let n = 0; n <= guestLimits.guests; n++) {
+      last = await openAsGuest(world, link);
+      const name = Buffer.from(world.system.randomBytes(15)).toString('base64');
+      await last.reply(
+        name,
+        Object.fromEntries(itemsOf(last).map(id => [id, (['y', 'm', 'n'] as const)[world.random.below(3)]!])),
+      );
+    }
+    await settle(last);
+    expect(readGuests(valuesOf(ana).document)).toHaveLength(guestLimits.guests);
+    expect([last.delivery, last.view?.isFull, last.view?.content.kind]).toEqual(['sent', true, 'poll']);
+    add(1);
+    await ana.guests.sync();
+    await pia.refresh();
+    expect([pia.view?.content, await ana.guests.create(pollId)]).toEqual([{ kind: 'paused' }, 'too-large']);
+  }),
+);

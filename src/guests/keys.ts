@@ -1,0 +1,57 @@
+/** What a guest link holds, and the keys that follow from it. Bytes: docs/protocols/guest-links.md. */
+import { concatBytes, fromBase64Url, toBase64Url } from '../base/bytes.ts';
+import { nobleCrypto } from '../sync/crypto.ts';
+import type { Curves } from '../sync/locks/curves.ts';
+
+export const formatVersion = 1;
+export const keyBytes = 32;
+export const signatureBytes = 64;
+
+export interface Tools {
+  readonly curves: Curves;
+  readonly randomBytes: (length: number) => Uint8Array;
+  /** AES-GCM with a fixed nonce, so each key seals one plaintext. */
+  cipher(operation: 'encrypt' | 'decrypt', key: Uint8Array, bytes: Uint8Array): Promise<Uint8Array>;
+}
+
+export interface LinkKeys {
+  /** Finds and opens the view. */
+  readonly secret: Uint8Array;
+  /** The public key that signs views, and owns their part. */
+  readonly publisher: Uint8Array;
+  /** Only in a personal link: the guest's own secret. */
+  readonly seed?: Uint8Array | undefined;
+}
+
+export const derive = (purpose: string, ...parts: Uint8Array[]): Uint8Array =>
+  nobleCrypto.hashParts(`peerloom/guest/${purpose}`, parts);
+
+export const viewTokenOf = ({ secret }: LinkKeys): Uint8Array => derive('view-token', secret);
+export const inboxTokenOf = ({ secret }: LinkKeys): Uint8Array => derive('inbox-token', secret);
+
+export const encodeFragment = ({ secret, publisher, seed = new Uint8Array() }: LinkKeys): string =>
+  toBase64Url(concatBytes(Uint8Array.of(formatVersion), secret, publisher, seed));
+
+export function decodeFragment(fragment: string): LinkKeys | undefined {
+  const bytes = fromBase64Url(fragment);
+  const count = ((bytes?.length ?? 0) - 1) / keyBytes;
+  if (bytes?.[0] !== formatVersion || (count !== 2 && count !== 3)) return undefined;
+  const keyAt = (n: number): Uint8Array => bytes.slice(1 + n * keyBytes, 1 + (n + 1) * keyBytes);
+  return { secret: keyAt(0), publisher: keyAt(1), seed: count === 3 ? keyAt(2) : undefined };
+}
+
+/** The version, a salt that makes the key unique, and the ciphertext. */
+export async function seal(tools: Tools, key: Uint8Array, plain: Uint8Array): Promise<Uint8Array> {
+  const head = concatBytes(Uint8Array.of(formatVersion), tools.randomBytes(keyBytes));
+  return concatBytes(head, await tools.cipher('encrypt', derive('seal', key, head), plain));
+}
+
+/** Rejects unless it opens. */
+export async function unseal(tools: Tools, key: Uint8Array, sealed: Uint8Array): Promise<Uint8Array> {
+  if (sealed[0] !== formatVersion) throw new Error('another version');
+  return tools.cipher(
+    'decrypt',
+    derive('seal', key, sealed.subarray(0, 1 + keyBytes)),
+    sealed.subarray(1 + keyBytes),
+  );
+}

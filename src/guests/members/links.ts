@@ -1,0 +1,88 @@
+/** The guest links of a space, as its catalogue lists them. Paths: docs/protocols/guest-links.md. */
+import { isId, type DocumentId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { DocumentMap } from '../../crdt/document/handles/map.ts';
+import type { Value } from '../../crdt/value.ts';
+import type { Gate } from '../../replica/locks/gate.ts';
+
+export const guestLinksMap = 'guestLinks';
+const version = 1;
+
+export interface GuestLink {
+  /** The public half of its publishing key, in hex. */
+  readonly id: string;
+  readonly documentId: DocumentId;
+  readonly showsNames: boolean;
+  /** `lockMarkOf` when it was made. */
+  readonly lockMark: string;
+  /** The signed mailbox request that ends it. */
+  readonly ending: Uint8Array;
+  /** The link's secret and the inbox's key derive from it. Deleted after the end. */
+  readonly secret: Uint8Array | undefined;
+  readonly endedMs: number | undefined;
+}
+
+export const entryOf = (catalogue: Document, id: string): DocumentMap => catalogue.map(guestLinksMap).map(id);
+
+/** With those that have ended. */
+export function readGuestLinks(catalogue: Document): GuestLink[] {
+  return catalogue
+    .map(guestLinksMap)
+    .keys()
+    .flatMap(id => {
+      const entry = entryOf(catalogue, id);
+      const fields = entry.get('link');
+      const [format, documentId, showsNames, lockMark, ending] = Array.isArray(fields)
+        ? (fields as readonly Value[])
+        : [];
+      if (
+        format !== version ||
+        !/^[0-9a-f]{64}$/.test(id) ||
+        typeof documentId !== 'string' ||
+        !isId(documentId)
+      )
+        return [];
+      if (typeof lockMark !== 'string' || !(ending instanceof Uint8Array)) return [];
+      const secret = entry.get('secret');
+      const endedMs = entry.get('ended');
+      return {
+        id,
+        documentId: documentId as DocumentId,
+        showsNames: showsNames === true,
+        lockMark,
+        ending,
+        secret: secret instanceof Uint8Array ? secret : undefined,
+        endedMs: typeof endedMs === 'number' ? endedMs : undefined,
+      };
+    });
+}
+
+export function addGuestLink(
+  catalogue: Document,
+  { id, documentId, showsNames, lockMark, ending, secret }: GuestLink,
+): void {
+  const entry = entryOf(catalogue, id);
+  entry.set('link', [version, documentId, showsNames, lockMark, ending]);
+  entry.set('secret', secret ?? null);
+}
+
+/** The locks in force that have ended invitations. */
+const endingLocks = (gate: Gate | undefined): string[] =>
+  gate?.access.locks.flatMap(({ keptLink, batch }) => (keptLink ? [] : batch.id)) ?? [];
+export const lockMarkOf = (gate: Gate | undefined): string => endingLocks(gate).join();
+
+/** GUEST11. It follows from the locks, so a lock by an older version ends links too. */
+export const isLive = (link: GuestLink, catalogue: Document, gate: Gate | undefined): boolean =>
+  link.secret !== undefined &&
+  link.endedMs === undefined &&
+  endingLocks(gate).every(id => link.lockMark.includes(id)) &&
+  catalogue.map('documents').map(link.documentId).get('removed') !== true;
+
+/** Leaves only what is needed to send the ending. */
+export function deleteSecrets(catalogue: Document, id: string): void {
+  const entry = entryOf(catalogue, id);
+  for (const key of entry.keys()) if (key !== 'link' && key !== 'ended') entry.delete(key);
+}
+
+export const liveLinks = (catalogue: Document, gate: Gate | undefined): GuestLink[] =>
+  readGuestLinks(catalogue).filter(link => isLive(link, catalogue, gate));

@@ -1,0 +1,68 @@
+/** Guests in a poll: from their answers to ballots, and from the poll to a view. */
+import type { Document } from '../../crdt/document/document.ts';
+import { keyOf } from '../../ui/values.ts';
+import { countOfReply, readResult, type Respondent } from '../../workspace/model/date-poll.ts';
+import { setMember } from '../../workspace/model/edits.ts';
+import type { Directory } from '../../workspace/model/people.ts';
+import { ballotOf, isDatePoll, readPoll } from '../../workspace/model/poll.ts';
+import { guestLimits } from '../limits.ts';
+import { itemIdsOf, itemOf } from './items.ts';
+import { copyName, plainName, profileOf, type Guest } from './records.ts';
+import type { Shown, Unfit } from './views.ts';
+
+const storedReplies = { y: null, m: 'maybe', n: 'no' } as const;
+
+/** Returns the edit that makes one guest's ballot equal their answer. It writes only what differs. */
+export function ballotReconciler(document: Document): (guest: Guest) => void {
+  const answers = readPoll(document).answers.map(answer => ({ ...answer, ids: itemIdsOf(answer) }));
+  return guest => {
+    if (guest.isRemoved) {
+      for (const map of ['ballots', 'replies', 'names'])
+        if (document.map(map).has(guest.id)) document.map(map).delete(guest.id);
+      return;
+    }
+    const { who, colour } = profileOf(guest);
+    if (!document.map('names').has(guest.id)) document.map('names').set(guest.id, [who, colour]);
+    copyName(document, guest, []);
+    const replies = document.map('replies').map(guest.id);
+    for (const { id, duplicates = [], ids } of answers)
+      for (const [at, node] of [id, ...duplicates].entries()) {
+        const key = keyOf(node);
+        const given = guest.replies[ids[at] ?? ''];
+        const reply = given ? storedReplies[given] : null;
+        setMember(ballotOf(guest.id), key, given === 'y')(document);
+        if ((replies.get(key) ?? null) !== reply) replies.set(key, reply);
+      }
+  };
+}
+
+export function showPoll(document: Document, directory: Directory, showsNames: boolean): Shown | Unfit {
+  const poll = readResult(document, directory);
+  const { answers, people } = poll;
+  if (poll.by === 'tally') return 'tally';
+  if (answers.length > guestLimits.pollAnswers) return 'too-large';
+  const lettersOf = (person: Respondent | undefined): string =>
+    answers.map(({ key }) => person?.replies.get(key)?.charAt(0) ?? '-').join('');
+  return {
+    content: {
+      kind: 'poll',
+      description: poll.description,
+      choice: isDatePoll(poll) ? 'dates' : poll.several ? 'several' : 'one',
+      isClosed: poll.closedBy !== undefined,
+      items: answers.map(answer => ({
+        ...itemOf(answer),
+        yes: answer.voters.length,
+        maybe: countOfReply(people, answer, 'maybe'),
+        ...(answer.key === poll.winner?.key && { isChosen: true }),
+      })),
+      // Writers sort names by their own language, and must publish the same view.
+      people: showsNames
+        ? people
+            .map(person => [plainName(person.deviceId, person.name), lettersOf(person)] as const)
+            .filter(([, letters]) => /\w/.test(letters))
+            .sort()
+        : [],
+    },
+    receiptOf: ({ id }) => ({ replies: lettersOf(people.find(({ deviceId }) => deviceId === id)) }),
+  };
+}

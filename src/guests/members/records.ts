@@ -1,0 +1,102 @@
+/**
+ * Guests' answers in a document, at `guests/ID/REVISION-HASH`. The highest key counts (GUEST5). A single register
+ * would not do: of two writers that take in different revisions while apart, the later clock would win.
+ */
+import { isGuestId, type DeviceId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { Value } from '../../crdt/value.ts';
+import { parseAnswer, type GuestAnswer } from '../answer.ts';
+import { guestLimits } from '../limits.ts';
+import type { SignedAnswer } from '../sealed-answer.ts';
+
+export interface Guest extends GuestAnswer {
+  readonly id: DeviceId;
+  readonly receivedMs: number;
+  /** Then its answer is empty. */
+  readonly isRemoved: boolean;
+}
+
+const guestsOf = (document: Document) => document.map('guests');
+const keyOf = (revision: number, hash: string): string => `${String(revision).padStart(4, '0')}-${hash}`;
+/** In place of a hash, and above every one. */
+const removal = 'removed';
+
+/** 0 for a guest who has not answered. */
+export const revisionOf = (document: Document, id: DeviceId): number =>
+  parseInt(guestsOf(document).map(id).keys().at(-1) ?? '', 10) || 0;
+
+/** In the order in which their answers were received. */
+export function readGuests(document: Document): Guest[] {
+  const guests = (guestsOf(document).keys().filter(isGuestId) as DeviceId[]).flatMap((id): Guest | [] => {
+    const versions = guestsOf(document).map(id);
+    const key = versions.keys().at(-1) ?? '';
+    if (key.endsWith(removal))
+      return {
+        id,
+        revision: revisionOf(document, id),
+        name: '',
+        replies: {},
+        requests: [],
+        receivedMs: 0,
+        isRemoved: true,
+      };
+    const value = versions.get(key);
+    const [json, receivedMs] = Array.isArray(value) ? (value as readonly Value[]) : [];
+    const answer = typeof json === 'string' ? parseAnswer(json) : undefined;
+    return answer && typeof receivedMs === 'number' ? { ...answer, id, receivedMs, isRemoved: false } : [];
+  });
+  return guests.sort((a, b) => a.receivedMs - b.receivedMs);
+}
+
+/** Whether the document can take an answer of this guest or, without `id`, of a new one. */
+export function hasRoom(document: Document, id?: DeviceId): boolean {
+  const all = guestsOf(document).keys();
+  if (all.length < guestLimits.guests) return true;
+  const present = all.filter(one => guestsOf(document).map(one).keys().at(-1)?.endsWith(removal) !== true);
+  return (
+    present.includes(id ?? '') || (present.length < guestLimits.guests && all.length < guestLimits.guestsEver)
+  );
+}
+
+export function storeAnswer(
+  document: Document,
+  { id, answer, hash }: SignedAnswer,
+  receivedMs: number,
+): void {
+  guestsOf(document)
+    .map(id)
+    .set(keyOf(answer.revision, hash), [JSON.stringify(answer), receivedMs]);
+}
+
+/** GUEST10. */
+export function markRemoved(document: Document, id: DeviceId): void {
+  guestsOf(document)
+    .map(id)
+    .set(keyOf(revisionOf(document, id), removal), true);
+}
+
+export function deleteSuperseded(document: Document, id: DeviceId): void {
+  const versions = guestsOf(document).map(id);
+  for (const key of versions.keys().slice(0, -1)) versions.delete(key);
+}
+
+/** Makes the copies of a guest's name follow their answer, in a poll or a sheet. `wishes`: the guest's own. */
+export function copyName(document: Document, guest: Guest, wishes: readonly string[]): void {
+  const { who, colour } = profileOf(guest);
+  const isOutdated = (value: Value | undefined): boolean => Array.isArray(value) && value[0] !== who;
+  const names = document.map('names');
+  if (isOutdated(names.get(guest.id))) names.set(guest.id, [who, colour]);
+  for (const name of wishes) {
+    const wish = document.map('wishes').map(name);
+    if (isOutdated(wish.get('who'))) wish.set('who', [who, colour]);
+  }
+}
+
+/** The mark is part of the stored name, so every screen, export and older version shows it. */
+export const profileOf = ({ id, name, isRemoved }: Guest): { who: string; colour: number } => ({
+  who: isRemoved ? 'A guest' : `${name} (guest)`,
+  colour: 1 + (parseInt(id.slice(-2), 16) % 12),
+});
+/** For the guests' page, which may be in another language. */
+export const plainName = (id: DeviceId, who: string): string =>
+  isGuestId(id) ? who.replace(/ \(guest\)$/, '') : who;

@@ -1,0 +1,23 @@
+import { catalogueIdOf } from '../../base/ids.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import type { NamesService } from '../../space/services/names.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { SignedDirectory } from '../../workspace/model/signed-directory.ts';
+import { GuestService, type GuestSources } from './service.ts';
+
+/** Serves guests with the names that are in the log, so that a tab and an always-on copy publish the same view. */
+export function serveGuests(
+  runtime: SpaceRuntime,
+  names: NamesService,
+  sources: Omit<GuestSources, 'directory'>,
+): GuestService {
+  const directory = new SignedDirectory(
+    runtime,
+    names,
+    runtime.documents.valuesOf(catalogueIdOf(nobleCrypto, runtime.spaceId)),
+  );
+  return new GuestService(runtime, {
+    ...sources,
+    directory: () => directory.verify().then(() => directory.read()),
+  });
+}

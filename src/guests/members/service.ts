@@ -1,0 +1,408 @@
+/**
+ * The guest links of an open space, on any writer. No writer is special, and each round is the same:
+ *
+ *     fetch view and inbox ─▶ fetch the space's mailbox ─▶ take answers in ─▶ upload ─▶ publish
+ */
+import { assert } from '../../base/assert.ts';
+import { toHex } from '../../base/bytes.ts';
+import { catalogueIdOf, decisionRecordIdOf, type DeviceId, type DocumentId } from '../../base/ids.ts';
+import type { Decisions } from '../../bookings/booking-sheet.ts';
+import { hasGuestsKey } from '../../bookings/places-alike.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { encodeRequest } from '../../mailbox/messages.ts';
+import type { MailboxFailure } from '../../mailbox/ports.ts';
+import type { ValuesSession } from '../../space/documents.ts';
+import type { HostEvent } from '../../space/runtime/platform.ts';
+import type { Service } from '../../space/runtime/service.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import type { MailboxService } from '../../space/services/mailbox.ts';
+import { within } from '../../space/until.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import type { Directory } from '../../workspace/model/people.ts';
+import { encodeFragment, keyBytes, viewTokenOf, type Tools } from '../keys.ts';
+import { guestLimits } from '../limits.ts';
+import { HostFailure, signPut, type Host } from '../parts.ts';
+import type { SignedAnswer } from '../sealed-answer.ts';
+import { endingOf, type View } from '../view.ts';
+import { sendEnding } from './endings.ts';
+import { LinkMailboxes } from './link-mailboxes.ts';
+import {
+  addGuestLink,
+  deleteSecrets,
+  entryOf,
+  liveLinks,
+  lockMarkOf,
+  readGuestLinks,
+  type GuestLink,
+} from './links.ts';
+import { ballotReconciler } from './poll.ts';
+import { PublishingKeys } from './publishing-keys.ts';
+import { deleteSuperseded, hasRoom, markRemoved, readGuests, revisionOf, storeAnswer } from './records.ts';
+import { wishReconciler } from './sheet.ts';
+import { linkKeysOf, pageCopyOf, viewOf, type PageCopy, type Unfit } from './views.ts';
+
+const roundEveryMs = 15_000;
+/** After a change, so that several are published at once. */
+const soonMs = 2000;
+/** An unchanged view is published again, so that its age tells guests when a member last looked. */
+const renewAfterMs = 600_000;
+const storedWithinMs = 2000;
+/** A slow host must not prevent a lock. */
+const catchUpMs = 10_000;
+
+/** `no-key`: this device takes answers in, but another writer has yet to hand it the publishing key. */
+export type LinkStatus =
+  | 'publishing'
+  | 'published'
+  | 'mailbox-off'
+  | 'no-key'
+  | 'newer'
+  | Unfit
+  | MailboxFailure;
+export type LinkRefusal = Unfit | 'too-many' | 'not-offered' | 'not-writer';
+
+export interface GuestSources {
+  readonly mailbox: MailboxService;
+  readonly decisions: Decisions;
+  readonly directory: () => Promise<Directory> | Directory;
+}
+
+/** The replica has closed, or may no longer write, while a round was waiting. */
+class Interrupted extends Error {
+  override readonly name = 'Interrupted';
+}
+
+export class GuestService implements Service {
+  readonly #runtime: SpaceRuntime;
+  readonly #sources: GuestSources;
+  readonly #catalogue: ValuesSession;
+  readonly #host: Host;
+  readonly #mailboxes = new Map<string, LinkMailboxes>();
+  readonly #statuses = new Map<string, LinkStatus>();
+  /** The documents that have not changed since their guests were reconciled. */
+  readonly #reconciled = new Set<DocumentId>();
+  readonly #subscribers = new Set<() => void>();
+  #loaded: { readonly tools: Tools; readonly keys: PublishingKeys } | undefined;
+  #dueMs = 0;
+  #running: Promise<void> = Promise.resolve();
+  #next: Promise<void> | undefined;
+
+  constructor(runtime: SpaceRuntime, sources: GuestSources) {
+    this.#runtime = runtime;
+    this.#sources = sources;
+    this.#catalogue = runtime.documents.valuesOf(catalogueIdOf(nobleCrypto, runtime.spaceId));
+    this.#host = request => sources.mailbox.request(request);
+    const shared = [this.#catalogue.documentId, decisionRecordIdOf(nobleCrypto, runtime.spaceId)];
+    runtime.documents.subscribe(id => {
+      if (this.#reconciled.delete(id)) this.#outdate(id);
+      else if (shared.includes(id)) this.#dueIn(soonMs);
+    });
+    // Erasing deletes the keys of the inboxes, so what waits there is taken in first.
+    runtime.locks.catchUp = async () => {
+      await sources.mailbox.catchUp();
+      if (this.links.length === 0) return;
+      await new Promise<void>(
+        resolve => void this.sync().then(runtime.platform.after(catchUpMs, resolve)).then(resolve),
+      );
+    };
+    runtime.use(this);
+  }
+
+  /** Those that have not ended. */
+  get links(): GuestLink[] {
+    return liveLinks(this.#catalogue.document, this.#runtime.replica.gate);
+  }
+  statusOf({ id }: GuestLink): LinkStatus {
+    return this.#statuses.get(id) ?? 'publishing';
+  }
+  /** What follows `guest.html#`. */
+  fragmentOf({ id, secret }: GuestLink): string {
+    return secret ? encodeFragment(linkKeysOf(id, secret)) : '';
+  }
+  /** Called when links, their statuses or their documents have changed. */
+  subscribe(notify: () => void): () => void {
+    this.#subscribers.add(notify);
+    return () => this.#subscribers.delete(notify);
+  }
+
+  /** Switches the space's mailbox on, since publishing goes by it (GUEST8). */
+  async create(
+    documentId: DocumentId,
+    {
+      showsNames = false,
+      page,
+    }: { readonly showsNames?: boolean; readonly page?: PageCopy | undefined } = {},
+  ): Promise<GuestLink | LinkRefusal> {
+    const { mailbox } = this.#sources;
+    await mailbox.catchUp();
+    if (mailbox.status.isOffered === false) return 'not-offered';
+    if (this.links.length >= guestLimits.links) return 'too-many';
+    const { tools, keys } = await this.#load();
+    const secret = tools.randomBytes(keyBytes);
+    const key = tools.randomBytes(keyBytes);
+    const id = toHex(tools.curves.signingKeyOf(key));
+    const ending = encodeRequest(
+      signPut(tools.curves, key, viewTokenOf(linkKeysOf(id, secret)), endingOf(tools, key)),
+    );
+    const link = {
+      id,
+      documentId,
+      showsNames,
+      secret,
+      ending,
+      lockMark: lockMarkOf(this.#runtime.replica.gate),
+      endedMs: undefined,
+    };
+    const { unfit } = await this.#viewOf(link, { secret, read: [] }, page);
+    if (unfit !== undefined) return unfit;
+    const boxes = await keys.missingBoxes(id, key);
+    if (!this.#mayWrite) return 'not-writer';
+    this.#catalogue.transact(catalogue => {
+      addGuestLink(catalogue, link);
+      for (const [name, box] of boxes) entryOf(catalogue, id).set(name, box);
+      if (page) entryOf(catalogue, id).set('page', JSON.stringify(page));
+    });
+    mailbox.setOn(true);
+    void this.sync();
+    return link;
+  }
+
+  async updatePage(link: GuestLink, page: PageCopy): Promise<LinkRefusal | undefined> {
+    const { unfit } = await this.#viewOf(link, { secret: link.secret ?? new Uint8Array(), read: [] }, page);
+    if (unfit !== undefined || !this.#mayWrite) return unfit ?? 'not-writer';
+    this.#catalogue.transact(catalogue => void entryOf(catalogue, link.id).set('page', JSON.stringify(page)));
+    this.#outdate(link.documentId);
+    void this.sync();
+    return undefined;
+  }
+
+  end({ id }: GuestLink): void {
+    this.#catalogue.transact(catalogue => void entryOf(catalogue, id).set('ended', this.#wallMs));
+    void this.sync();
+  }
+
+  removeAnswers(documentId: DocumentId, guests: readonly DeviceId[]): void {
+    this.#runtime.documents.valuesOf(documentId).transact(document => {
+      for (const id of guests) markRemoved(document, id);
+    });
+    this.#reconcile(documentId);
+    void this.sync();
+  }
+
+  /** Runs a round after the one under way. Never rejects. */
+  sync(): Promise<void> {
+    this.#next ??= this.#running.then(async () => {
+      this.#next = undefined;
+      this.#dueMs = Infinity;
+      await this.#round().catch((error: unknown) => console.warn('Guest links cannot be served:', error));
+      this.#dueIn(roundEveryMs);
+      this.#notify();
+    });
+    this.#running = this.#next;
+    return this.#next;
+  }
+
+  tick(): void {
+    const isDue = this.#runtime.platform.clock.monotonicMs() >= this.#dueMs;
+    if (isDue && this.#mayWrite && this.#sources.mailbox.status.isFirstFetchDone) void this.sync();
+  }
+  /** A page that is hidden may be about to close. */
+  onHostEvent(event: HostEvent): void {
+    if (event === 'visibility') void this.sync();
+  }
+  attach(): void {
+    this.#reconciled.clear();
+    this.#dueIn(0);
+  }
+
+  #outdate(documentId: DocumentId): void {
+    for (const link of this.links)
+      if (link.documentId === documentId && this.statusOf(link) === 'published')
+        this.#statuses.delete(link.id);
+    this.#dueIn(soonMs);
+    this.#notify();
+  }
+  #notify(): void {
+    for (const notify of this.#subscribers) notify();
+  }
+  #dueIn(ms: number): void {
+    this.#dueMs = Math.min(this.#dueMs, this.#runtime.platform.clock.monotonicMs() + ms);
+  }
+  get #wallMs(): number {
+    return this.#runtime.platform.clock.wallMs();
+  }
+  get #mayWrite(): boolean {
+    const { state, mustReopen, locks, replica } = this.#runtime;
+    if (state !== 'running' || mustReopen || replica.gate?.isBehind === true) return false;
+    return locks.state.role === 'writer' && !locks.state.isMoving && !locks.isRemoved;
+  }
+  #isLive({ id }: GuestLink): boolean {
+    return this.links.some(link => link.id === id);
+  }
+  #editEntry({ id }: GuestLink, values: Iterable<readonly [string, Uint8Array | number]>): void {
+    this.#transact(this.#catalogue.documentId, catalogue => {
+      for (const [key, value] of values) entryOf(catalogue, id).set(key, value);
+    });
+  }
+  #transact(documentId: DocumentId, edit: (document: Document) => void): void {
+    if (!this.#mayWrite) throw new Interrupted();
+    this.#runtime.documents.valuesOf(documentId).transact(edit);
+  }
+
+  async #load(): Promise<{ readonly tools: Tools; readonly keys: PublishingKeys }> {
+    if (this.#loaded !== undefined) return this.#loaded;
+    const { locks, platform, spaceId } = this.#runtime;
+    const tools = {
+      ...(await platform.load.mailbox(spaceId)),
+      ...(await locks.load()).ciphers,
+      randomBytes: platform.randomBytes,
+    };
+    this.#loaded = { tools, keys: new PublishingKeys(this.#runtime, this.#catalogue, tools) };
+    return this.#loaded;
+  }
+
+  // ── One round ─────────────────────────────────────────────────────────────────────────────────────────────
+
+  async #round(): Promise<void> {
+    for (const link of readGuestLinks(this.#catalogue.document))
+      try {
+        if (!this.#mayWrite) return;
+        this.#reconcile(link.documentId);
+        if (this.#isLive(link)) this.#statuses.set(link.id, await this.#serve(link));
+        if (!this.#isLive(link)) await this.#retire(link);
+      } catch (error) {
+        if (error instanceof HostFailure) this.#statuses.set(link.id, error.reason);
+        else if (!(error instanceof Interrupted)) throw error;
+      }
+  }
+
+  async #mailboxesOf({ id, secret }: GuestLink): Promise<LinkMailboxes> {
+    assert(secret !== undefined, 'a link that is served has its secret');
+    const mailboxes =
+      this.#mailboxes.get(id) ?? new LinkMailboxes((await this.#load()).tools, this.#host, id, secret);
+    this.#mailboxes.set(id, mailboxes);
+    return mailboxes;
+  }
+
+  async #serve(link: GuestLink): Promise<LinkStatus> {
+    const { keys } = await this.#load();
+    const mailboxes = await this.#mailboxesOf(link);
+    mailboxes.publishingKey ??= await keys.open(link.id);
+    if (mailboxes.publishingKey)
+      this.#editEntry(link, await keys.missingBoxes(link.id, mailboxes.publishingKey));
+    await mailboxes.fetchView();
+    if (mailboxes.published === 'newer') return 'newer';
+    if (mailboxes.published === 'ended') {
+      this.#editEntry(link, [['ended', this.#wallMs]]);
+      return 'publishing';
+    }
+    await this.#takeIn(link, mailboxes);
+    return this.#publish(link, mailboxes);
+  }
+
+  /** GUEST8. */
+  async #publish(link: GuestLink, mailboxes: LinkMailboxes): Promise<LinkStatus> {
+    const { mailbox } = this.#sources;
+    const { driver, platform, replica } = this.#runtime;
+    const { published, publishingKey } = mailboxes;
+    const present = await this.#viewOf(link, mailboxes);
+    if (typeof published === 'object' && isCurrent(published, present.view))
+      return present.unfit ?? 'published';
+    if (publishingKey === undefined) return 'no-key';
+    if (!mailbox.status.isOn) return 'mailbox-off';
+    await mailbox.catchUp();
+    if (!mailbox.status.isFetched) return mailbox.status.failure ?? 'unreachable';
+    const { view, unfit } = await this.#viewOf(link, mailboxes);
+    const isBatched = await within(platform, storedWithinMs, driver, () => !replica.isBatching);
+    const clock = new Map(replica.clock);
+    if (!mailbox.holdsChanges(clock)) await mailbox.catchUp();
+    if (!isBatched || !mailbox.holdsChanges(clock)) return mailbox.status.failure ?? 'publishing';
+    if (!this.#mayWrite || !this.#isLive(link)) throw new Interrupted();
+    if (await mailboxes.publish(publishingKey, view)) return unfit ?? 'published';
+    this.#dueIn(soonMs);
+    return 'publishing';
+  }
+
+  async #viewOf(
+    link: GuestLink,
+    { secret, read }: Pick<LinkMailboxes, 'secret' | 'read'>,
+    page?: PageCopy,
+  ): Promise<ReturnType<typeof viewOf>> {
+    const { curves } = (await this.#load()).tools;
+    const directory = await this.#sources.directory();
+    this.#reconcile(link.documentId);
+    const catalogue = this.#catalogue.document;
+    const document = this.#runtime.replica.document(link.documentId);
+    const { decisions } = this.#sources;
+    return viewOf({
+      link,
+      secret,
+      read,
+      catalogue,
+      document,
+      page: page ?? pageCopyOf(catalogue, link.id),
+      directory,
+      decisions,
+      curves,
+      nowMs: this.#wallMs,
+    });
+  }
+
+  async #takeIn({ id, documentId }: GuestLink, mailboxes: LinkMailboxes): Promise<void> {
+    if (this.#kindOf(documentId) === undefined) return;
+    const values = this.#runtime.documents.valuesOf(documentId);
+    const isDue = ({ id: guest, answer }: SignedAnswer): boolean =>
+      answer.revision > revisionOf(values.document, guest) &&
+      !Array.isArray(values.document.root.get('closed')) &&
+      hasRoom(values.document, guest);
+    await mailboxes.fetchInbox();
+    if (!mailboxes.answers.some(isDue)) return;
+    // Another writer may have taken them in, removed them, or erased them.
+    await this.#sources.mailbox.catchUp();
+    if (!entryOf(this.#catalogue.document, id).has('secret')) return;
+    // The earliest request for a place is decided first, so the times follow the inbox's order.
+    let receivedMs = Math.max(this.#wallMs, readGuests(values.document).at(-1)?.receivedMs ?? 0);
+    for (const signed of mailboxes.answers)
+      if (isDue(signed)) this.#transact(documentId, document => storeAnswer(document, signed, ++receivedMs));
+    this.#reconcile(documentId);
+  }
+
+  /** GUEST11. The secret stays until the host has the ending, so that no answer is left behind. */
+  async #retire(link: GuestLink): Promise<void> {
+    if (link.endedMs === undefined) this.#editEntry(link, [['ended', this.#wallMs]]);
+    // This device may have published just as an erasure deleted the secret.
+    if (link.secret !== undefined || this.#mailboxes.has(link.id)) await sendEnding(this.#host, link);
+    if (link.secret !== undefined) await this.#takeIn(link, await this.#mailboxesOf(link));
+    this.#transact(this.#catalogue.documentId, catalogue => deleteSecrets(catalogue, link.id));
+    this.#mailboxes.delete(link.id);
+  }
+
+  /** Undefined if guests cannot answer it. */
+  #kindOf(documentId: DocumentId): 'poll' | 'bookings' | undefined {
+    const kind = this.#catalogue.document.map('documents').map(documentId).get('kind');
+    return kind === 'poll' || kind === 'bookings' ? kind : undefined;
+  }
+
+  /** GUEST5. It goes on after the link has ended, since a writer that was away may still bring older answers. */
+  #reconcile(documentId: DocumentId): void {
+    const kind = this.#kindOf(documentId);
+    if (!this.#mayWrite) return;
+    const document = this.#runtime.replica.document(documentId);
+    const hasGuests = kind === 'bookings' && this.links.some(link => link.documentId === documentId);
+    if (hasGuests !== (document.root.get(hasGuestsKey) === true))
+      this.#transact(documentId, ({ root }) => void root.set(hasGuestsKey, hasGuests));
+    if (this.#reconciled.has(documentId)) return;
+    const reconcile =
+      kind === 'poll' ? ballotReconciler(document) : wishReconciler(document, documentId, this.#wallMs);
+    for (const guest of readGuests(document))
+      this.#transact(documentId, () => {
+        deleteSuperseded(document, guest.id);
+        reconcile(guest);
+      });
+    this.#reconciled.add(documentId);
+  }
+}
+
+const isCurrent = (published: View, view: View): boolean =>
+  view.atMs - published.atMs < renewAfterMs &&
+  JSON.stringify({ ...view, atMs: published.atMs }) === JSON.stringify(published);

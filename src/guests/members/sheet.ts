@@ -1,0 +1,133 @@
+/** Guests in a booking sheet: from their answers to wishes, which the group decides like any other, and to a view. */
+import { isGuestId, type DocumentId } from '../../base/ids.ts';
+import {
+  addWish,
+  confirmedOf,
+  ownersOf,
+  readBookings,
+  withdrawWish,
+  type Decisions,
+} from '../../bookings/booking-sheet.ts';
+import { conflictsIn } from '../../bookings/conflicts.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { recordAgreed } from '../../workspace/model/agreed.ts';
+import { limitOf } from '../../workspace/model/allowance.ts';
+import type { Directory } from '../../workspace/model/people.ts';
+import { isPast, readSheet, waitersIn } from '../../workspace/model/sheet.ts';
+import { nodeHashOf, requestKeyOf, type GuestRequest } from '../answer.ts';
+import { guestLimits } from '../limits.ts';
+import type { RequestState, Slot } from '../view.ts';
+import { hashOf, itemIdsOf, itemOf } from './items.ts';
+import { copyName, plainName, profileOf, type Guest } from './records.ts';
+import type { Shown, Unfit } from './views.ts';
+
+/** Every writer derives the same name, and the group decides a name once (GUEST5). */
+const wishNameOf = ({ id }: Guest, request: GuestRequest): string =>
+  `${id}.${hashOf(requestKeyOf(request), 16)}`;
+
+const limitPerGuest = (document: Document): number =>
+  Math.min(limitOf(document) || Infinity, guestLimits.requestsPerGuest);
+
+/** Returns the edit that makes one guest's wishes equal their answer. It writes only what differs. */
+export function wishReconciler(
+  document: Document,
+  documentId: DocumentId,
+  nowMs: number,
+): (guest: Guest) => void {
+  const { bookables, wishes } = readBookings(document, documentId);
+  const coming = bookables.filter(slot => !isPast(slot, nowMs));
+  const slots = new Map(coming.flatMap(slot => itemIdsOf(slot).map(id => [id, slot] as const)));
+  const nodes = new Set([...slots.keys()].map(nodeHashOf));
+  const over = new Set(bookables.flatMap(slot => (isPast(slot, nowMs) ? slot.resource : [])));
+  let room = guestLimits.requests - wishes.filter(({ deviceId }) => isGuestId(deviceId)).length;
+  return guest => {
+    const own = wishes.filter(({ deviceId }) => deviceId === guest.id);
+    const asked = new Map(guest.requests.map(request => [wishNameOf(guest, request), request]));
+    copyName(
+      document,
+      guest,
+      own.map(({ name }) => name),
+    );
+    // Receipts leave out slots that are over, so later answers do too. Those bookings stay.
+    for (const { name, isWithdrawn, resource } of own)
+      if (!isWithdrawn && !asked.has(name) && (guest.isRemoved || !over.has(resource)))
+        withdrawWish(document, name);
+    const counting = [...asked].filter(([, { item }]) => nodes.has(nodeHashOf(item)));
+    const absent = counting.filter(([name]) => !document.map('wishes').has(name));
+    let allowed = limitPerGuest(document) - (counting.length - absent.length);
+    for (const [name, request] of absent) {
+      const bookable = slots.get(request.item);
+      if (bookable === undefined || request.place > bookable.places || allowed <= 0 || room <= 0) continue;
+      const place = { slot: 1, tickets: 0, seats: request.place }[bookable.kind];
+      addWish(document, {
+        ...profileOf(guest),
+        deviceId: guest.id,
+        bookable,
+        place,
+        wallMs: guest.receivedMs,
+        random: name,
+      });
+      recordAgreed(document, bookable.id, name, bookable.title);
+      allowed--;
+      room--;
+    }
+  };
+}
+
+export function showSheet(
+  document: Document,
+  { documentId, showsNames }: { readonly documentId: DocumentId; readonly showsNames: boolean },
+  directory: Directory,
+  decisions: Decisions,
+  nowMs: number,
+): Shown | Unfit {
+  const sheet = readSheet(document, documentId, directory, decisions);
+  const coming = sheet.bookables.filter(slot => !isPast(slot, nowMs));
+  if (coming.length > guestLimits.slots) return 'too-large';
+  const wishes = new Map(sheet.wishes.map(wish => [wish.name, wish]));
+  const waiters = waitersIn(document, documentId, decisions, directory);
+  const conflicts = conflictsIn(document, documentId, [], resource => decisions.owners(resource));
+  const byNode = new Map(
+    sheet.bookables.flatMap(slot => itemIdsOf(slot).map(id => [nodeHashOf(id), slot] as const)),
+  );
+  const items = coming.map((slot): Slot => {
+    const owners = ownersOf(decisions, slot);
+    const booked = showsNames ? [...confirmedOf(decisions, slot, name => wishes.get(name)).values()] : [];
+    return {
+      ...itemOf(slot),
+      places: slot.places,
+      // Free places go to the waiting list first.
+      free: Math.max(
+        0,
+        slot.places - owners.size - waiters.filter(({ resource }) => resource === slot.resource).length,
+      ),
+      ...(slot.kind === 'seats' && { takenSeats: [...owners.keys()].sort((a, b) => a - b) }),
+      names: booked
+        .flatMap(name => wishes.get(name) ?? [])
+        .map(({ deviceId, who }) => plainName(deviceId, who)),
+    };
+  });
+  /** GUEST7. */
+  const stateOf = (name: string): RequestState => {
+    const decided = decisions.wish(name)?.type;
+    if (!wishes.has(name)) return 'refused';
+    if (wishes.get(name)?.isWithdrawn === true || decided === 'cancelled') return 'cancelled';
+    if (conflicts.some(({ wish, owner }) => wish === name || owner === name)) return 'conflict';
+    return decided === 'confirmed' || decided === 'taken' ? decided : 'received';
+  };
+  return {
+    content: { kind: 'sheet', limit: limitPerGuest(document), items },
+    receiptOf: guest => ({
+      requests: guest.requests.flatMap(request => {
+        const slot = byNode.get(nodeHashOf(request.item));
+        if (slot !== undefined && isPast(slot, nowMs)) return [];
+        const shownAs = slot ? itemOf(slot).id : request.item;
+        return {
+          ...request,
+          state: stateOf(wishNameOf(guest, request)),
+          ...(shownAs !== request.item && { shownAs }),
+        };
+      }),
+    }),
+  };
+}

@@ -1,0 +1,94 @@
+/** From a link's entry and its document to the view. Only what is named here and in poll.ts and sheet.ts is published (GUEST1). */
+import { fromHex, toHex } from '../../base/bytes.ts';
+import type { Decisions } from '../../bookings/booking-sheet.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { Curves } from '../../sync/locks/curves.ts';
+import { cleanTitle } from '../../ui/values.ts';
+import type { Directory } from '../../workspace/model/people.ts';
+import { derive, type LinkKeys } from '../keys.ts';
+import { guestLimits } from '../limits.ts';
+import { fits, receiptKeyOf, type Content, type PageNode, type Receipt, type View } from '../view.ts';
+import { hashOf } from './items.ts';
+import { entryOf, type GuestLink } from './links.ts';
+import { showPoll } from './poll.ts';
+import { hasRoom, readGuests, type Guest } from './records.ts';
+import { showSheet } from './sheet.ts';
+
+export interface Shown {
+  readonly content: Content;
+  readonly receiptOf: (guest: Guest) => Pick<Receipt, 'replies' | 'requests'>;
+}
+/** Why a document cannot be shown to guests. */
+export type Unfit = 'too-large' | 'tally' | 'kind';
+
+/** A page as it was when a member chose to publish it. */
+export interface PageCopy {
+  readonly title: string;
+  readonly nodes: readonly PageNode[];
+  readonly atMs: number;
+  /** Of its text, to tell whether it has changed since. */
+  readonly hash: string;
+}
+
+export function pageCopyOf(catalogue: Document, id: string): PageCopy | undefined {
+  try {
+    return (JSON.parse(entryOf(catalogue, id).get('page') as string) as PageCopy | null) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export const linkKeysOf = (id: string, secret: Uint8Array): LinkKeys => ({
+  secret: derive('link', secret),
+  publisher: fromHex(id),
+});
+export const inboxSecretOf = (secret: Uint8Array): Uint8Array => derive('inbox', secret);
+
+export interface ViewSource {
+  readonly link: GuestLink;
+  readonly secret: Uint8Array;
+  readonly catalogue: Document;
+  readonly document: Document;
+  readonly page: PageCopy | undefined;
+  readonly directory: Directory;
+  readonly decisions: Decisions;
+  readonly curves: Curves;
+  readonly read: View['read'];
+  readonly nowMs: number;
+}
+
+function show({ link, catalogue, document, page, directory, decisions, nowMs }: ViewSource): Shown | Unfit {
+  const kind = catalogue.map('documents').map(link.documentId).get('kind');
+  if (kind === 'poll') return showPoll(document, directory, link.showsNames);
+  if (kind === 'bookings') return showSheet(document, link, directory, decisions, nowMs);
+  if (page === undefined) return 'kind';
+  if (JSON.stringify(page).length > guestLimits.pageLength) return 'too-large';
+  return { content: { kind: 'page', nodes: page.nodes, atMs: page.atMs }, receiptOf: () => ({}) };
+}
+
+/** The view of an unfit document says only that it is paused (GUEST13). */
+export function viewOf(source: ViewSource): { readonly view: View; readonly unfit?: Unfit } {
+  const { link, secret, catalogue, document, page, curves, read, nowMs } = source;
+  const paused: View = {
+    atMs: nowMs,
+    subject: hashOf(link.documentId, 32),
+    inboxKey: toHex(curves.sealingKeyOf(inboxSecretOf(secret))),
+    title: cleanTitle(page?.title ?? catalogue.map('documents').map(link.documentId).get('title')),
+    showsNames: link.showsNames,
+    isFull: !hasRoom(document),
+    content: { kind: 'paused' },
+    receipts: {},
+    read,
+  };
+  const shown = show(source);
+  if (typeof shown === 'string') return { view: paused, unfit: shown };
+  // By id, since the order of arrival would tell whose each is.
+  const receipts = readGuests(document)
+    .sort((a, b) => (a.id < b.id ? -1 : 1))
+    .map((guest): [string, Receipt] => [
+      receiptKeyOf(guest.id),
+      { revision: guest.revision, ...(guest.isRemoved ? { isRemoved: true } : shown.receiptOf(guest)) },
+    ]);
+  const view = { ...paused, content: shown.content, receipts: Object.fromEntries(receipts) };
+  return fits(view) ? { view } : { view: paused, unfit: 'too-large' };
+}

@@ -1,0 +1,89 @@
+/** The page behind a guest link. It opens no replica, no socket and no database. */
+import { aesGcm } from '../../space/web/aes-gcm.ts';
+import { requestOf } from '../../space/web/mailbox-http.ts';
+import { nobleCurves } from '../../sync/locks/noble-curves.ts';
+import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { GuestClient, type GuestPorts } from '../client.ts';
+import { decodeFragment } from '../keys.ts';
+import type { Host } from '../parts.ts';
+import { GuestScreen, showMessage } from './screen.ts';
+import { language, words } from './words.ts';
+import '../../ui/tokens.css';
+import './guest.css';
+
+/** Doubling after each answer. 200 guests behind one address stay within the host's default rate. */
+const pollMs = { first: 4000, waiting: 20_000, idle: 60_000 };
+
+/** The page's own server or, of those that its host has named, the one that has the view. */
+function pageHost(): Host {
+  const setting = document.querySelector<HTMLMetaElement>('meta[name="peerloom-signaling"]');
+  const own = setting?.dataset.static === undefined ? [location.href] : [];
+  let servers = [...own, ...(setting?.content.match(/\S+/g) ?? [])];
+  return async request => {
+    let best: Awaited<ReturnType<Host>> = { type: 'refused', reason: 'not-offered' };
+    for (const server of servers) {
+      const reply = await requestOf(server, request, new AbortController().signal);
+      if (reply.type === 'parts' && reply.parts.length > 0) {
+        servers = [server];
+        return reply;
+      }
+      if (reply.type !== 'refused' || reply.reason !== 'not-offered') best = reply;
+    }
+    return best;
+  };
+}
+
+/** What the browser refuses to store lasts as long as the page. */
+function pageStorage(): GuestPorts['storage'] {
+  const unstored = new Map<string, string>();
+  const set = (key: string, value: string): void => {
+    keepChoice(key, value);
+    if (keptChoice(key) === value) unstored.delete(key);
+    else unstored.set(key, value);
+  };
+  return { get: key => unstored.get(key) ?? keptChoice(key), set, delete: key => set(key, '') };
+}
+
+function start(root: HTMLElement): void {
+  const link = decodeFragment(location.hash.slice(1));
+  if (link === undefined || !isSecureContext) {
+    showMessage(root, link ? words.insecure : words.link.damaged);
+    return;
+  }
+  const randomBytes = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length));
+  const client = new GuestClient(
+    { curves: nobleCurves, cipher: aesGcm, randomBytes, host: pageHost(), storage: pageStorage() },
+    link,
+  );
+  let timer: number | undefined;
+  const pollIn = (ms: number): void => {
+    clearTimeout(timer);
+    timer = window.setTimeout(() => void poll(2 * ms), ms);
+  };
+  const screen = new GuestScreen(root, client, () => pollIn(pollMs.first));
+  const poll = async (nextMs = pollMs.waiting): Promise<void> => {
+    if (document.hidden && client.state !== 'loading' && client.delivery !== 'unsent') return;
+    try {
+      await client.refresh();
+      screen.render();
+    } catch (error) {
+      // Whoever makes a link can sign a view of any shape.
+      console.error(error);
+      showMessage(root, words.link.damaged);
+    }
+    const isWaiting =
+      client.state !== 'open' ||
+      client.delivery === 'sent' ||
+      client.delivery === 'unsent' ||
+      client.requests.some(({ state }) => state === 'received');
+    if (client.state !== 'ended') pollIn(isWaiting ? Math.min(nextMs, pollMs.waiting) : pollMs.idle);
+  };
+  document.addEventListener('visibilitychange', () => void poll());
+  addEventListener('online', () => void poll());
+  screen.render();
+  void poll(pollMs.first);
+}
+
+document.documentElement.lang = language;
+addEventListener('hashchange', () => location.reload());
+start(document.querySelector('main') ?? document.body);

@@ -1,0 +1,63 @@
+import { html, nothing, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
+import type { GuestAnswer, GuestReply } from '../answer.ts';
+import type { PollContent } from '../view.ts';
+import { titleOf } from './dates.ts';
+import { words } from './words.ts';
+
+type Replies = GuestAnswer['replies'];
+
+/** `hasAnswered`: dates without a reply are pointed out. Without `changed` nothing can be chosen. */
+export function pollOf(
+  { items, choice, people }: PollContent,
+  replies: Replies,
+  hasAnswered: boolean,
+  changed: ((replies: Replies) => void) | undefined,
+): TemplateResult {
+  const option = (id: string, reply: GuestReply, label: string): TemplateResult => {
+    const toggle = (): void => {
+      const others = choice === 'one' ? [] : Object.entries(replies).filter(([other]) => other !== id);
+      changed?.({
+        ...Object.fromEntries(others),
+        ...((choice !== 'several' || replies[id] !== reply) && { [id]: reply }),
+      });
+    };
+    return html`<label class="option">
+      <input
+        type=${choice === 'several' ? 'checkbox' : 'radio'}
+        name=${choice === 'dates' ? id : 'answer'}
+        .checked=${live(replies[id] === reply)}
+        ?disabled=${!changed}
+        @change=${toggle}
+      />
+      <bdi>${label}</bdi>
+    </label>`;
+  };
+  const total = (at: number, reply: GuestReply, count: number): TemplateResult => {
+    const names = people.flatMap(([name, given]) => (given[at] === reply ? name : []));
+    return html`<p class="quiet">
+      ${choice === 'dates' ? words.replies[reply] : words.votes}:
+      ${count}${names.map(name => html` · <bdi>${name}</bdi>`)}
+    </p>`;
+  };
+  return html`<ul class="items">
+    ${items.map(
+      (item, at) =>
+        html`<li>
+          ${
+            choice === 'dates'
+              ? html`<fieldset>
+                  <legend dir="auto">${titleOf(item)}</legend>
+                  <div class="options">
+                    ${(['y', 'm', 'n'] as const).map(reply => option(item.id, reply, words.replies[reply]))}
+                  </div>
+                </fieldset>`
+              : option(item.id, 'y', titleOf(item))
+          }
+          ${item.isChosen && html`<p class="safe"><strong>${words.chosen}</strong></p>`}
+          ${choice === 'dates' && hasAnswered && changed && !replies[item.id] ? html`<p class="waiting"><strong>${words.unanswered}</strong></p>` : nothing}
+          ${total(at, 'y', item.yes)} ${item.maybe > 0 ? total(at, 'm', item.maybe) : nothing}
+        </li>`,
+    )}
+  </ul>`;
+}

@@ -1,0 +1,127 @@
+/** Everything that a guest link shows (GUEST1), and its sealed form (GUEST3). */
+import { deflateSync, inflateSync } from 'fflate';
+import { concatBytes, utf8 } from '../base/bytes.ts';
+import { mailboxLockBytesMax } from '../base/limits.ts';
+import type { Part } from '../mailbox/messages.ts';
+import type { TimeSpan } from '../ui/time-span.ts';
+import type { GuestRequest } from './answer.ts';
+import { derive, formatVersion, seal, signatureBytes, unseal, type LinkKeys, type Tools } from './keys.ts';
+
+export interface Item {
+  readonly id: string;
+  /** Without its time. */
+  readonly label: string;
+  readonly when?: TimeSpan;
+}
+
+export interface Slot extends Item {
+  readonly places: number;
+  readonly free: number;
+  /** Only if places are numbered. */
+  readonly takenSeats?: readonly number[];
+  readonly names: readonly string[];
+}
+
+/**
+ * `refused`: it was never put to the group (GUEST6). `cancelled`: by a member. `conflict`: two deciders have
+ * given its place to two people.
+ */
+export type RequestState = 'received' | 'confirmed' | 'taken' | 'refused' | 'cancelled' | 'conflict';
+
+/** A stored answer without its name, from which a guest can continue on any device. */
+export interface Receipt {
+  readonly revision: number;
+  readonly isRemoved?: true;
+  /** A letter for each item: a `GuestReply`, or `-`. */
+  readonly replies?: string;
+  /** `shownAs`: the id of its slot now, if that is another. */
+  readonly requests?: readonly (GuestRequest & { readonly state: RequestState; readonly shownAs?: string })[];
+}
+
+export interface PollContent {
+  readonly kind: 'poll';
+  readonly description: string;
+  readonly choice: 'one' | 'several' | 'dates';
+  readonly isClosed: boolean;
+  readonly items: readonly (Item & {
+    readonly yes: number;
+    readonly maybe: number;
+    readonly isChosen?: true;
+  })[];
+  readonly people: readonly (readonly [name: string, replies: string])[];
+}
+
+export interface SheetContent {
+  readonly kind: 'sheet';
+  /** Bookings per guest. */
+  readonly limit: number;
+  readonly items: readonly Slot[];
+}
+
+/** Text, or an element. `detail`: the address of a link, or the first number of a list. */
+export type PageNode = string | readonly [tag: string, children: readonly PageNode[], detail?: string];
+
+export type Content =
+  | PollContent
+  | SheetContent
+  | { readonly kind: 'page'; readonly nodes: readonly PageNode[]; readonly atMs: number }
+  | { readonly kind: 'paused' };
+
+export interface View {
+  /** By the publisher's clock, and later than that of the view before. */
+  readonly atMs: number;
+  /** The same for all links to one document, so that a guest keeps their key. */
+  readonly subject: string;
+  /** X25519, in hex. */
+  readonly inboxKey: string;
+  readonly title: string;
+  readonly showsNames: boolean;
+  /** No further guest is taken in. */
+  readonly isFull: boolean;
+  readonly content: Content;
+  /** By `receiptKeyOf`. */
+  readonly receipts: Readonly<Record<string, Receipt>>;
+  /** `marksOf` the inbox, as far as the publisher had read it. */
+  readonly read: readonly string[];
+}
+
+export const receiptKeyOf = (guestId: string): string => guestId.slice(-14);
+/** Enough of the latest parts' ids to count the answers that wait. */
+export const marksOf = (parts: readonly Part[]): string[] =>
+  parts.slice(-300).map(({ id }) => id.slice(0, 5));
+
+/** The rest of a part is for the signature and the seal. */
+const packedBytesMax = mailboxLockBytesMax - 256;
+const pack = (view: View): Uint8Array => deflateSync(utf8(JSON.stringify(view)));
+export const fits = (view: View): boolean => pack(view).length <= packedBytesMax;
+
+const signed = ({ curves }: Tools, publishingKey: Uint8Array, body: Uint8Array): Uint8Array =>
+  concatBytes(curves.sign(publishingKey, derive('view', body)), body);
+
+export const sealView = async (
+  tools: Tools,
+  { secret }: LinkKeys,
+  publishingKey: Uint8Array,
+  view: View,
+): Promise<Uint8Array> => signed(tools, publishingKey, await seal(tools, secret, pack(view)));
+
+/** An ending is a view without a body. */
+export const endingOf = (tools: Tools, publishingKey: Uint8Array): Uint8Array =>
+  signed(tools, publishingKey, new Uint8Array());
+
+export async function openView(
+  tools: Tools,
+  { secret, publisher }: LinkKeys,
+  bytes: Uint8Array,
+): Promise<View | 'ended' | 'newer' | 'damaged'> {
+  try {
+    const body = bytes.subarray(signatureBytes);
+    if (!tools.curves.verify(publisher, derive('view', body), bytes.subarray(0, signatureBytes)))
+      return 'damaged';
+    if (body.length === 0) return 'ended';
+    if (body[0] !== formatVersion) return 'newer';
+    return JSON.parse(new TextDecoder().decode(inflateSync(await unseal(tools, secret, body)))) as View;
+  } catch {
+    return 'damaged';
+  }
+}

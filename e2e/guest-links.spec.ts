@@ -10,7 +10,7 @@ import { decodeFragment } from '../src/guests/keys.ts';
 import { aesGcm } from '../src/space/web/aes-gcm.ts';
 import { requestOf } from '../src/space/web/mailbox-http.ts';
 import { nobleCurves } from '../src/sync/locks/noble-curves.ts';
-import { askToRemove, pressAndFollow } from './access-screens.ts';
+import { askToRemove, pressAndFollow, takeLink } from './access-screens.ts';
 import { axeSource, faultsOf } from './axe.ts';
 import { Booker } from './booking.ts';
 import { releasedPath } from './released/unpack.ts';
@@ -87,6 +87,10 @@ async function makeLink(page: Page, title: string, showsNames = false): Promise<
   const link = await page.getByRole('textbox', { name: 'Guest link' }).inputValue();
   await page.keyboard.press('Escape');
   return link;
+}
+async function invitationOf({ page, writer }: Booker): Promise<string> {
+  await button(page, 'Share').click();
+  return takeLink(writer);
 }
 async function addDate(page: Page, text: string): Promise<void> {
   await page.getByRole('textbox', { name: /^Add (an answer|what can)/ }).fill(text);
@@ -222,10 +226,7 @@ test('with an always-on copy the last place is decided without the organiser', a
   const ana = await member(browser, first.url, 'Ana');
   const link = await makeShifts(ana);
   await first.stop();
-  await startServer(
-    [...args, '--keep', await ana.writer.shareLink(), '--data', join(folder, 'copy')],
-    first.port,
-  );
+  await startServer([...args, '--keep', await invitationOf(ana), '--data', join(folder, 'copy')], first.port);
   const deciders = async () => {
     const view = await ana.group();
     return view?.isChanging === false && view.voters.map(({ isAlwaysOn }) => isAlwaysOn);
@@ -260,7 +261,7 @@ test('200 guests behind one address count once, for two members and a tab of c55
   const ana = await member(browser, server.url, 'Ana');
   await makePoll(ana);
   const link = await makeLink(ana.page, 'Party');
-  const invitation = await ana.writer.shareLink();
+  const invitation = await invitationOf(ana);
   const bo = await member(browser, invitation, 'Bo');
   await bo.go('Party');
   // A cut link stops the mailbox too. Both then find all answers at the same moment.
@@ -324,7 +325,7 @@ test('a moved date asks members and guests again, a cut link stays a partition, 
   const { page } = ana;
   await makePoll(ana);
   const link = await makeLink(page, 'Party', true);
-  const bo = await member(browser, await ana.writer.shareLink(), 'Bo');
+  const bo = await member(browser, await invitationOf(ana), 'Bo');
   await bo.go('Party');
   await button(bo.page, /^Yes: /)
     .first()

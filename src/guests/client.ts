@@ -203,7 +203,7 @@ export class GuestClient {
     if (typeof opened === 'string') {
       this.state = opened;
       this.view = undefined;
-    } else if (opened.atMs >= (this.view?.atMs ?? 0)) {
+    } else if (opened.sequence >= (this.view?.sequence ?? 0)) {
       this.state = 'open';
       this.view = opened;
     }

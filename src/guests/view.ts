@@ -68,7 +68,9 @@ export type Content =
   | { readonly kind: 'paused' };
 
 export interface View {
-  /** By the publisher's clock, and later than that of the view before. */
+  /** Above that of the view before. It starts at the time, so it also grows if the host loses that view. */
+  readonly sequence: number;
+  /** By the publisher's clock. */
   readonly atMs: number;
   /** The same for all links to one document, so that a guest keeps their key. */
   readonly subject: string;

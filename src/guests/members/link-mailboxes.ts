@@ -73,7 +73,7 @@ export class LinkMailboxes {
     if (this.#viewPart !== before) return false;
     const view = {
       ...next,
-      atMs: Math.max(next.atMs, typeof this.published === 'object' ? this.published.atMs + 1 : 0),
+      sequence: Math.max(next.sequence, typeof this.published === 'object' ? this.published.sequence + 1 : 0),
     };
     const put = signPut(
       this.#tools.curves,

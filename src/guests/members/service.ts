@@ -244,6 +244,9 @@ export class GuestService implements Service {
       for (const [key, value] of values) entryOf(catalogue, id).set(key, value);
     });
   }
+  #deleteSecrets({ id }: GuestLink): void {
+    this.#transact(this.#catalogue.documentId, catalogue => deleteSecrets(catalogue, id));
+  }
   #transact(documentId: DocumentId, edit: (document: Document) => void): void {
     if (!this.#mayWrite) throw new Interrupted();
     this.#runtime.documents.valuesOf(documentId).transact(edit);
@@ -293,7 +296,9 @@ export class GuestService implements Service {
     await mailboxes.fetchView();
     if (mailboxes.published === 'newer') return 'newer';
     if (mailboxes.published === 'ended') {
-      this.#editEntry(link, [['ended', this.#wallMs]]);
+      await this.#sources.mailbox.catchUp();
+      // This device has missed the end, and perhaps an erasure too. The inbox would bring erased answers back.
+      if (this.#isLive(link)) this.#deleteSecrets(link);
       return 'publishing';
     }
     await this.#takeIn(link, mailboxes);
@@ -373,7 +378,7 @@ export class GuestService implements Service {
     // This device may have published just as an erasure deleted the secret.
     if (link.secret !== undefined || this.#mailboxes.has(link.id)) await sendEnding(this.#host, link);
     if (link.secret !== undefined) await this.#takeIn(link, await this.#mailboxesOf(link));
-    this.#transact(this.#catalogue.documentId, catalogue => deleteSecrets(catalogue, link.id));
+    this.#deleteSecrets(link);
     this.#mailboxes.delete(link.id);
   }
 
@@ -404,5 +409,6 @@ export class GuestService implements Service {
 }
 
 const isCurrent = (published: View, view: View): boolean =>
-  view.atMs - published.atMs < renewAfterMs &&
-  JSON.stringify({ ...view, atMs: published.atMs }) === JSON.stringify(published);
+  Math.abs(view.atMs - published.atMs) < renewAfterMs &&
+  JSON.stringify({ ...view, sequence: published.sequence, atMs: published.atMs }) ===
+    JSON.stringify(published);

@@ -70,6 +70,7 @@ function show({ link, catalogue, document, page, directory, decisions, nowMs }: 
 export function viewOf(source: ViewSource): { readonly view: View; readonly unfit?: Unfit } {
   const { link, secret, catalogue, document, page, curves, read, nowMs } = source;
   const paused: View = {
+    sequence: nowMs,
     atMs: nowMs,
     subject: hashOf(link.documentId, 32),
     inboxKey: toHex(curves.sealingKeyOf(inboxSecretOf(secret))),

@@ -409,7 +409,7 @@ module.exports = {
     mayImport(
       'guests/members',
       [
-        src('base', 'bookings', 'crdt', 'mailbox', 'replica', 'space', 'sync', 'workspace/model'),
+        src('base', 'bookings', 'clocks', 'crdt', 'mailbox', 'replica', 'space', 'sync', 'workspace/model'),
         '^src/(guests/[^/]+|ui/(values|time-span))\\.ts$',
       ],
       'Members serve guests without screens: in a tab, in an always-on copy and in the simulator.',

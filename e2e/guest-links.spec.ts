@@ -197,13 +197,14 @@ test('three guests answer on phones while the organiser is away, two of them for
   await button(tablet, /^Cancelar/).tap();
   await expect(back.bookable('Grill')).not.toContainText('Philippa');
 
+  await page.setViewportSize({ width: 375, height: 800 });
+  await look(page, 'sheet-phone');
   await button(page, 'Guest link…').click();
   await button(page, 'Copy a reminder').click();
   await expect
     .poll(() => page.evaluate(() => navigator.clipboard.readText()))
     .toContain(`“Shifts”. No account is needed.\n${link}`);
   await page.getByLabel('Select all').check();
-  await page.setViewportSize({ width: 375, height: 800 });
   await page.emulateMedia({ colorScheme: 'dark' });
   await look(page, 'dialog');
   await button(page, 'Remove selected…').click();

@@ -219,9 +219,7 @@ test('overlapping slots are pointed out, and a monthly date follows its first da
   await button(page, 'Change it anyway').click();
   await expect(page.getByText(/^Overlaps .* which is booked by Ana/)).toHaveCount(2);
 
-  await button(page, /^Add dates/)
-    .first()
-    .click();
+  await button(page, 'Dates…').first().click();
   await page.getByLabel('Repeat').check();
   for (const [day, name] of [
     ['2038-04-06', 'first Tuesday'],

@@ -23,6 +23,8 @@ export interface GuestAnswer {
   readonly requests: readonly GuestRequest[];
 }
 
+export const blankAnswer: GuestAnswer = { revision: 0, name: '', replies: {}, requests: [] };
+
 export const cleanGuestName = (name: string): string =>
   plainLine(
     name

@@ -2,6 +2,7 @@
 import { fromHex, toHex } from '../base/bytes.ts';
 import type { MailboxFailure } from '../mailbox/ports.ts';
 import {
+  blankAnswer,
   cleanGuestName,
   parseAnswer,
   requestKeyOf,
@@ -49,8 +50,6 @@ interface Identity {
   readonly ownerSecret: Uint8Array;
   readonly owner: string;
 }
-
-const blank: GuestAnswer = { revision: 0, name: '', replies: {}, requests: [] };
 
 export class GuestClient {
   state: LinkState = 'loading';
@@ -267,7 +266,7 @@ export class GuestClient {
   get #own(): GuestAnswer {
     const id = this.#identity?.id;
     const json = id && this.#lines.find(line => line.startsWith(id))?.slice(id.length);
-    return parseAnswer(json ?? '') ?? blank;
+    return parseAnswer(json ?? '') ?? blankAnswer;
   }
   #remember(answer: GuestAnswer): void {
     const id = this.#identity?.id ?? '';

@@ -8,7 +8,7 @@ export function nameOf(name: string): string {
 
 /** The first letter of two words and `more` of the second, or the first letters of one word. */
 function lettersOf(name: string, more: number): string {
-  const [first = [], second] = nameOf(name.replace(/\p{Cf}/gu, ''))
+  const [first = [], second] = nameOf(name.replace(/\p{Cf}| \(guest\)$/gu, ''))
     .split(/\s+/u)
     .map(word => Array.from(word));
   const [head = ''] = first;

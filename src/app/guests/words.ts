@@ -61,8 +61,7 @@ export const words = {
   close: 'Close',
   showNames: 'Show everyone’s names to guests',
   earlierNames: 'That includes the guests who have answered already.',
-  names: (areShown: boolean): string =>
-    areShown ? 'Guests see everyone’s names.' : 'Guests see totals, and no names.',
+  names: (areShown: boolean): string => (areShown ? 'Names are shown.' : 'Names are hidden.'),
   mailbox: 'This switches the space’s mailbox on. The server can read neither the space nor the answers.',
   create: 'Make a guest link',
   link: 'Guest link',

@@ -1,4 +1,4 @@
-/** Above a document that has a guest link, so that nobody writes in it without knowing. */
+/** Below a document that has a guest link, so that nobody writes in it without knowing. */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { hasRoom } from '../../guests/members/records.ts';
@@ -23,7 +23,7 @@ export class WsGuestBar extends LitElement {
         gap: 12px;
         min-height: 44px;
         padding: 0 16px;
-        border-bottom: 1px solid var(--line);
+        border-top: 1px solid var(--line);
         background: var(--shade);
         color: var(--ink-2);
         font-size: 14px;

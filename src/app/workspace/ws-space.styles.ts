@@ -17,6 +17,10 @@ export const styles = css`
   .notices {
     grid-column: 1 / -1;
   }
+  /* At the top it would move the list of documents under the pointer. */
+  ws-guest-bar {
+    grid-area: 5 / 1 / auto / -1;
+  }
   ws-rail {
     grid-area: 3 / 1;
     width: 232px;
@@ -163,6 +167,7 @@ export const styles = css`
     }
     ws-topbar,
     .notices,
+    ws-guest-bar,
     ws-rail,
     ws-panel,
     ws-network,

@@ -306,10 +306,6 @@ export class WsSpace extends LitElement {
       <div class="notices">
         ${notices(view, () => session.pageOf(this.shown ?? session.firstPage).text())}
         <ws-locks .session=${session} .view=${view} ?waiting=${isWaiting}></ws-locks>
-        <ws-guest-bar
-          .session=${session}
-          .document=${isElsewhere ? undefined : documents?.current}
-        ></ws-guest-bar>
       </div>
       <ws-rail
         .actions=${this.#actions}
@@ -339,6 +335,10 @@ export class WsSpace extends LitElement {
           .textContent=${this.#remarks.said ?? view.announcement}
         ></p>
       </main>
+      <ws-guest-bar
+        .session=${session}
+        .document=${isElsewhere ? undefined : documents?.current}
+      ></ws-guest-bar>
       <ws-panel
         .view=${view}
         .session=${session}

@@ -5,7 +5,7 @@
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
-import { parseAnswer, type GuestAnswer } from '../answer.ts';
+import { blankAnswer, parseAnswer, type GuestAnswer } from '../answer.ts';
 import { guestLimits } from '../limits.ts';
 import type { SignedAnswer } from '../sealed-answer.ts';
 
@@ -25,28 +25,25 @@ const removal = 'removed';
 export const revisionOf = (document: Document, id: DeviceId): number =>
   parseInt(guestsOf(document).map(id).keys().at(-1) ?? '', 10) || 0;
 
-/** In the order in which their answers were received. */
-export function readGuests(document: Document): Guest[] {
-  const guests = (guestsOf(document).keys().filter(isGuestId) as DeviceId[]).flatMap((id): Guest | [] => {
-    const versions = guestsOf(document).map(id);
-    const key = versions.keys().at(-1) ?? '';
-    if (key.endsWith(removal))
-      return {
-        id,
-        revision: revisionOf(document, id),
-        name: '',
-        replies: {},
-        requests: [],
-        receivedMs: 0,
-        isRemoved: true,
-      };
-    const value = versions.get(key);
-    const [json, receivedMs] = Array.isArray(value) ? (value as readonly Value[]) : [];
-    const answer = typeof json === 'string' ? parseAnswer(json) : undefined;
-    return answer && typeof receivedMs === 'number' ? { ...answer, id, receivedMs, isRemoved: false } : [];
-  });
-  return guests.sort((a, b) => a.receivedMs - b.receivedMs);
+export function readGuest(document: Document, id: DeviceId): Guest | undefined {
+  const versions = guestsOf(document).map(id);
+  const key = versions.keys().at(-1);
+  if (key === undefined) return undefined;
+  if (key.endsWith(removal))
+    return { ...blankAnswer, id, revision: revisionOf(document, id), receivedMs: 0, isRemoved: true };
+  const value = versions.get(key);
+  const [json, receivedMs] = Array.isArray(value) ? (value as readonly Value[]) : [];
+  const answer = typeof json === 'string' ? parseAnswer(json) : undefined;
+  return answer && typeof receivedMs === 'number'
+    ? { ...answer, id, receivedMs, isRemoved: false }
+    : undefined;
 }
+
+/** In the order in which their answers were received. */
+export const readGuests = (document: Document): Guest[] =>
+  (guestsOf(document).keys().filter(isGuestId) as DeviceId[])
+    .flatMap(id => readGuest(document, id) ?? [])
+    .sort((a, b) => a.receivedMs - b.receivedMs);
 
 /** Whether the document can take an answer of this guest or, without `id`, of a new one. */
 export function hasRoom(document: Document, id?: DeviceId): boolean {

@@ -8,6 +8,7 @@ import { toHex } from '../../base/bytes.ts';
 import { catalogueIdOf, decisionRecordIdOf, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import type { Decisions } from '../../bookings/booking-sheet.ts';
 import { hasGuestsKey } from '../../bookings/places-alike.ts';
+import { covers } from '../../clocks/vector-clock.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { encodeRequest } from '../../mailbox/messages.ts';
 import type { MailboxFailure } from '../../mailbox/ports.ts';
@@ -308,7 +309,6 @@ export class GuestService implements Service {
   /** GUEST8. */
   async #publish(link: GuestLink, mailboxes: LinkMailboxes): Promise<LinkStatus> {
     const { mailbox } = this.#sources;
-    const { driver, platform, replica } = this.#runtime;
     const { published, publishingKey } = mailboxes;
     const present = await this.#viewOf(link, mailboxes);
     if (typeof published === 'object' && isCurrent(published, present.view))
@@ -318,14 +318,27 @@ export class GuestService implements Service {
     await mailbox.catchUp();
     if (!mailbox.status.isFetched) return mailbox.status.failure ?? 'unreachable';
     const { view, unfit } = await this.#viewOf(link, mailboxes);
-    const isBatched = await within(platform, storedWithinMs, driver, () => !replica.isBatching);
-    const clock = new Map(replica.clock);
-    if (!mailbox.holdsChanges(clock)) await mailbox.catchUp();
-    if (!isBatched || !mailbox.holdsChanges(clock)) return mailbox.status.failure ?? 'publishing';
+    if (!(await this.#upload())) return mailbox.status.failure ?? 'publishing';
     if (!this.#mayWrite || !this.#isLive(link)) throw new Interrupted();
     if (await mailboxes.publish(publishingKey, view)) return unfit ?? 'published';
     this.#dueIn(soonMs);
     return 'publishing';
+  }
+
+  /**
+   * Whether the changes so far are stored, and uploaded as far as they can be. A packed batch whose signature was lost
+   * with its author may never reach the mailbox, and must not stop a link for good.
+   */
+  async #upload(): Promise<boolean> {
+    const { mailbox } = this.#sources;
+    const { driver, platform, replica } = this.#runtime;
+    if (!(await within(platform, storedWithinMs, driver, () => !replica.isBatching))) return false;
+    const clock = new Map(replica.clock);
+    if (mailbox.holdsChanges(clock)) return true;
+    if (!(await within(platform, storedWithinMs, driver, () => covers(replica.durableClock, clock))))
+      return false;
+    await mailbox.catchUp();
+    return mailbox.holdsChanges(clock) || (mailbox.status.isFetched && mailbox.status.failure === undefined);
   }
 
   async #viewOf(

@@ -1,22 +1,35 @@
-/** Before an erasure: ends all guest links, and deletes what guests have taken back (GUEST12). */
-import type { DocumentId } from '../../base/ids.ts';
-import { deleteSecrets, readGuestLinks } from '../../guests/members/links.ts';
-import { copyName, deleteSuperseded, readGuests } from '../../guests/members/records.ts';
+/** For an erasure: ends guest links, and deletes what guests have taken back (GUEST12). */
+import { isGuestId, type DeviceId, type DocumentId } from '../../base/ids.ts';
+import { deleteSecrets, guestLinksMap, readGuestLinks } from '../../guests/members/links.ts';
+import { deleteSuperseded, profileOf, readGuest } from '../../guests/members/records.ts';
 import type { Editor } from './tidy.ts';
 
 export function tidyGuests(editor: Editor, catalogueId: DocumentId): void {
-  for (const { id, documentId } of readGuestLinks(editor.documents.document(catalogueId))) {
-    editor.transact(catalogueId, catalogue => deleteSecrets(catalogue, id));
-    const document = editor.documents.document(documentId);
-    const wishes = document.map('wishes').keys();
-    for (const guest of readGuests(document))
-      editor.transact(documentId, () => {
-        deleteSuperseded(document, guest.id);
-        copyName(
-          document,
-          guest,
-          wishes.filter(name => name.startsWith(guest.id)),
-        );
-      });
-  }
+  const links = readGuestLinks(editor.documents.document(catalogueId));
+  for (const { id } of links) tidyGuestEntry(editor, catalogueId, guestLinksMap, id);
+  for (const id of new Set(links.map(({ documentId }) => documentId)))
+    for (const map of ['guests', 'names', 'wishes'])
+      for (const key of editor.documents.document(id).map(map).keys()) tidyGuestEntry(editor, id, map, key);
+}
+
+/** One entry of a top-level map. Does nothing unless it is a guest link's or a guest's. */
+export function tidyGuestEntry(
+  editor: Omit<Editor, 'clearText'>,
+  id: DocumentId,
+  map: string | undefined,
+  key: string,
+): void {
+  if (map === guestLinksMap) editor.transact(id, catalogue => deleteSecrets(catalogue, key));
+  const [guestId = ''] = key.split('.');
+  const guest = isGuestId(guestId)
+    ? readGuest(editor.documents.document(id), guestId as DeviceId)
+    : undefined;
+  if (guest === undefined || (guest.revision === 1 && !guest.isRemoved)) return;
+  const { who, colour } = profileOf(guest);
+  // A name is written even if it is right: an earlier one may have lost to it, and still be stored.
+  editor.transact(id, document => {
+    if (map === 'guests') deleteSuperseded(document, guest.id);
+    if (map === 'names') document.map(map).set(key, [who, colour]);
+    if (map === 'wishes') document.map(map).map(key).set('who', [who, colour]);
+  });
 }

@@ -7,7 +7,7 @@ import { casual as american, GB as british, type ParsedResult } from 'chrono-nod
 import { casual as spanish } from 'chrono-node/es';
 import { casual as french } from 'chrono-node/fr';
 import { Temporal } from 'temporal-polyfill';
-import type { Dated } from '../../../ui/time-span.ts';
+import { monthNames, type Dated } from '../../../ui/time-span.ts';
 import { hoursIn, readHours, type HalfDay, type Hours } from './hours.ts';
 import { DateError, datesMax, spanOver } from './series.ts';
 import { words } from './words.ts';
@@ -45,11 +45,14 @@ const strayNumbers = [
   /(?<=\d\D*\p{L}{3}[.,]* (?:- )?)(?<!(?:-|\b(?:to|until|till|through)) ?\p{L}*\.? (?<!\d \p{L}+ - ))(?:\d{1,3}|[3-8]\d{3})(?=\W*$)/u,
   /(?<=\p{L}{3}\.? \d\d?(?:st|nd|rd|th)?,? )(?:\d{1,3}|[3-8]\d{3})(?=[\W\d]*$)(?!\d)/u,
 ];
+const month = `\\b(?:${monthNames.map(name => `${name}|${name.slice(0, 3)}`).join('|')}|sept)\\.?`;
+/** chrono takes the 30 of "April 30 - May 2" for a year. */
+const monthFirstRange = new RegExp(String.raw`(${month}) (\d\d?) ?(?:-|to) ?(${month}) (\d\d?)\b`, 'i');
 /** A number beside a date that is whole without it. chrono would take it for a day or an hour. */
 const besideWholeDate = [
-  /(?<![\d/.:-])\d\d?(?=,? \d\d?(?:\.|st|nd|rd|th|er)? \p{L})(?<!\b(?:jan|feb|mar|apr|may|june?|july?|aug|sept?|oct|nov|dec|\w+uary|march|april|august|\w+[mo]ber)\.? \d+)/iu,
+  new RegExp(String.raw`(?<![\d/.:-]|${month} )\d\d?(?=,? \d\d?(?:\.|st|nd|rd|th|er)? \p{L})`, 'iu'),
   /(?<=\p{L} )\d\d?(?= (?!until|till|through)\p{L}{3,} \d\d?,? \d{4})/u,
-  /(?<=\d.*[ /.]\d{4},? |\d{4}-\d+-\d+,? )\d{1,3}(?= |$)/,
+  /(?<=\d.*[ /.]\d{4},? |\d{4}-\d+-\d+,? |\d\/\d\d?,? )\d{1,3}(?= |$)/,
 ];
 /** Hides digits from chrono as full-width ones, which `normalize` turns back. */
 const hideDigits = (digits: string): string =>
@@ -84,7 +87,7 @@ export function daysIn(
   const isDotted = /\b\d\d?\.\d\d?\./.test(written);
   const text = besideWholeDate.reduce(
     (left, pattern) => left.replace(pattern, hideDigits),
-    written.replace(/\b(\d\d?)\.(\d\d?)\.(?!\d)/g, '$1/$2'),
+    written.replace(/\b(\d\d?)\.(\d\d?)\.(?!\d)/g, '$1/$2').replace(monthFirstRange, '$2 $1 - $4 $3'),
   );
   const now = new Date(`${today}T00:00`);
   const parsers = [order === 'day-first' || isDotted ? british : american, german, french, spanish];
@@ -99,7 +102,11 @@ export function daysIn(
   if (best === undefined) return undefined;
   const dateText = best.text;
   const stray = strayNumbers.find(pattern => pattern.test(dateText));
-  if (stray !== undefined)
+  // "3 Apr 27", if that is this year or the next.
+  const endsWithYear =
+    tidy(text).endsWith(tidy(dateText)) &&
+    [0, 1].some(ahead => tidy(dateText).endsWith(` ${String((now.getFullYear() + ahead) % 100)}`));
+  if (stray !== undefined && !endsWithYear)
     return daysIn(text.replace(dateText, dateText.replace(stray, hideDigits)), order, today, unit);
   const { start, end } = best;
   const dayOf = (parts: typeof start) =>

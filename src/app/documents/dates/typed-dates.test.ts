@@ -9,6 +9,7 @@ const [zone, today] = ['Europe/Berlin', '2027-02-10'];
 const read = (...lines: string[]) => parseDates(lines, 'day-first', zone, today);
 
 test.each([
+  ['3 Apr 27 18:00', '18:00–19:00'],
   ['3 April 9 to 5', '09:00–17:00'],
   ['3 April 2027 7:30 p.m.', '19:30–20:30'],
   ['April 3 18-20', '18:00–20:00'],
@@ -36,7 +37,7 @@ test.each([
   '3 April to 4 April',
   'April 3 to April 4',
   'April 3 - April 4',
-  'April 3 until 4',
+  'April 3 to 4',
 ])('“%s” is two days', line => {
   expect(read(line).dates.map(datedTitle)).toEqual(['Sat 3 Apr 2027 to Sun 4 Apr 2027']);
 });
@@ -86,6 +87,8 @@ test.each([
   ['Court 2 3/4/2027', 'Court 2'],
   ['Court 2 Sat 3 April', 'Court 2'],
   ['Court 2 April 3, 2027', 'Court 2'],
+  ['3 April 28 people', '28 people'],
+  ['3/4 12 people', '12 people'],
   ['3 April 12 people', '12 people'],
   ['3 April, 40 seats', '40 seats'],
   ['3 April 100 seats', '100 seats'],
@@ -107,3 +110,7 @@ test.each(['Court 1 - 3 April', 'Ages 12-14 3 April', 'Room 12 April 3'])(
     expect(read(line).remarks.join()).toContain('Read as part of the date or time');
   },
 );
+
+test.each(['Apr 30 - May 2, 2027', 'April 30 to May 2'])('the 30 in “%s” is no year', line => {
+  expect(read(line).dates.map(datedTitle)).toEqual(['Fri 30 Apr 2027 to Sun 2 May 2027']);
+});

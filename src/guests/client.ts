@@ -86,8 +86,8 @@ export class GuestClient {
     if (receipt === undefined || own.revision > receipt.revision) return own;
     const items = view?.content.kind === 'poll' ? view.content.items : [];
     const replies = items.flatMap(({ id }, at) => {
-      const reply = receipt.replies?.[at] ?? '-';
-      return reply === '-' ? [] : [[id, reply as GuestReply] as const];
+      const reply = (receipt.replies?.[at] ?? '-') as GuestReply | '-';
+      return reply === '-' ? [] : [[id, reply] as const];
     });
     return {
       revision: receipt.revision,

@@ -179,10 +179,11 @@ test('a slot that is moved onto an hour which someone else has added and booked 
   await second.switchNetwork(false);
   await add(ana, '18:00-20:00');
   await ana.book('Sat 3 Apr 2038, 18:00');
-  await expect(ana.bookable('18:00')).toContainText('Confirmed');
+  await expect(ana.bookable('18:00')).toContainText([/17:00[^]*Overlaps.*booked by Ana/, 'Confirmed']);
   await button(bo.page, 'Edit').click();
   await choose(bo.page, /17:00.*more/, 'Edit…');
   await bo.page.getByLabel('From', { exact: true }).fill('18:00');
+  await bo.page.getByLabel('To', { exact: true }).fill('20:00');
   await button(bo.page, 'Save').click();
   await bo.book('Sat 3 Apr 2038, 18:00');
   await second.switchNetwork(true);

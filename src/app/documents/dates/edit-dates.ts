@@ -10,7 +10,7 @@ import {
   wallTime,
   type Dated,
 } from '../../../ui/time-span.ts';
-import { cleanTitle } from '../../../ui/values.ts';
+import { cleanTitle, keyOf } from '../../../ui/values.ts';
 import type { Editing } from '../editing.ts';
 import { scopesOf, type Scheduled } from './scopes.ts';
 import { DateError, movedAlike, spanOver } from './series.ts';
@@ -117,13 +117,15 @@ export async function editItem<Item extends Scheduled>({
   type Change = ReturnType<typeof changesOf>[number];
   const overlapsOf = (changes: readonly Change[]): string[] => {
     if (!warnsOfOverlap) return [];
-    const changed = new Map<Scheduled, Scheduled>(
-      changes.flatMap(({ before, after }) => (before.title === after.title ? [] : [[before, after]])),
+    const changed = new Map(
+      changes.flatMap(({ before, after }) =>
+        before.title === after.title ? [] : [[keyOf(before.id), after] as const],
+      ),
     );
-    const titleOf = (one: Scheduled): string => shownTitle(changed.get(one) ?? one);
-    return overlapsAmong(items, one => (changed.get(one) ?? one).when)
-      .filter(pair => pair.some(one => changed.has(one)))
-      .map(([a, b]) => all.overlap(titleOf(a), titleOf(b)));
+    const result = items.map((one): Scheduled => changed.get(keyOf(one.id)) ?? one);
+    return overlapsAmong(result, one => one.when)
+      .filter(pair => pair.some(({ id }) => changed.has(keyOf(id))))
+      .map(([a, b]) => all.overlap(shownTitle(a), shownTitle(b)));
   };
   const previewOf = (form: FormData): string[] => {
     try {

@@ -55,10 +55,10 @@ const APP_ORDER = [
   'intake',
   'network',
   'sharing',
-  'guests',
   'locks',
   'vault',
   'mailbox',
+  'guests',
   'safety',
   'offline',
   // What composes them: the session on a real replica, and the frame around the screens.

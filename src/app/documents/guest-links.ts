@@ -29,7 +29,12 @@ export function openGuestLink(host: HTMLElement, session: SpaceSession, document
 }
 
 /** For a dialog that is about to make a lock. Empty if it ends no guest link. */
-export function guestLinksWarning(session: SpaceSession): string {
+export function guestLinksWarning(
+  session: Pick<SpaceSession, 'guestLinks' | 'firstPage'> & {
+    readonly catalogue: Pick<SpaceSession['catalogue'], 'document'>;
+    pageOf(documentId: ListedDocument['documentId']): { text(): string };
+  },
+): string {
   const linked = new Set(session.guestLinks?.().map(({ documentId }) => documentId));
   if (linked.size === 0) return '';
   const titles = readCatalogue(session.catalogue.document, session.firstPage)

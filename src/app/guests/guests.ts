@@ -1,5 +1,13 @@
 /** The chunk of guest links. */
+import { serveGuests } from '../../guests/members/serve.ts';
+import { askWhileSending } from '../mailbox/before-unload.ts';
 import './ws-guest-bar.ts';
 
-export { serveGuests } from '../../guests/members/serve.ts';
 export { showGuestLink } from './ws-guest-link.ts';
+
+/** An organiser who sees "Confirmed" and closes the tab at once would otherwise leave the guest waiting. */
+export const serveGuestsInTab: typeof serveGuests = (runtime, names, sources) => {
+  const service = serveGuests(runtime, names, sources);
+  askWhileSending(service, runtime.stopped);
+  return service;
+};

@@ -1,7 +1,11 @@
 /** Asks before the tab closes while changes are about to reach the mailbox. */
-import type { MailboxService } from '../../space/services/mailbox.ts';
 
-export function askWhileSending(mailbox: MailboxService, signal: AbortSignal): void {
+interface Sender {
+  readonly isSending: boolean;
+  sync(): Promise<unknown>;
+}
+
+export function askWhileSending(mailbox: Sender, signal: AbortSignal): void {
   // The app reloads to open another space, and the next page uploads what is left.
   let isStaying = false;
   const { navigation } = globalThis as { navigation?: EventTarget };

@@ -374,12 +374,12 @@ export class LocalSession implements SpaceSession {
     return liveLinks(this.catalogue.document, this.replica.gate);
   }
   async guests(): Promise<GuestService> {
-    const [{ serveGuests }, mailboxCode, decisions] = await Promise.all([
+    const [{ serveGuestsInTab }, mailboxCode, decisions] = await Promise.all([
       whenLoaded('guests'),
       whenLoaded('mailbox'),
       this.group.decisions(),
     ]);
-    this.#guests ??= serveGuests(this.runtime, this.#people.names, {
+    this.#guests ??= serveGuestsInTab(this.runtime, this.#people.names, {
       mailbox: this.#useMailbox(mailboxCode),
       decisions,
     });

@@ -93,10 +93,13 @@ export class GuestService implements Service {
     this.#sources = sources;
     this.#catalogue = runtime.documents.valuesOf(catalogueIdOf(nobleCrypto, runtime.spaceId));
     this.#host = request => sources.mailbox.request(request);
-    const shared = [this.#catalogue.documentId, decisionRecordIdOf(nobleCrypto, runtime.spaceId)];
+    const decisionsId = decisionRecordIdOf(nobleCrypto, runtime.spaceId);
     runtime.documents.subscribe(id => {
       if (this.#reconciled.delete(id)) this.#outdate(id);
-      else if (shared.includes(id)) this.#dueIn(soonMs);
+      if (id === this.#catalogue.documentId) this.#dueIn(soonMs);
+      if (id !== decisionsId) return;
+      for (const { documentId } of this.links)
+        if (this.#kindOf(documentId) === 'bookings') this.#outdate(documentId);
     });
     // Erasing deletes the keys of the inboxes, so what waits there is taken in first.
     runtime.locks.catchUp = async () => {
@@ -115,6 +118,10 @@ export class GuestService implements Service {
   }
   statusOf({ id }: GuestLink): LinkStatus {
     return this.#statuses.get(id) ?? 'publishing';
+  }
+  /** A view is about to be published. */
+  get isSending(): boolean {
+    return this.#mayWrite && this.links.some(({ id }) => this.#statuses.get(id) === 'publishing');
   }
   /** What follows `guest.html#`. */
   fragmentOf({ id, secret }: GuestLink): string {
@@ -164,6 +171,7 @@ export class GuestService implements Service {
       if (page) entryOf(catalogue, id).set('page', JSON.stringify(page));
     });
     mailbox.setOn(true);
+    this.#statuses.set(id, 'publishing');
     void this.sync();
     return link;
   }
@@ -219,7 +227,7 @@ export class GuestService implements Service {
   #outdate(documentId: DocumentId): void {
     for (const link of this.links)
       if (link.documentId === documentId && this.statusOf(link) === 'published')
-        this.#statuses.delete(link.id);
+        this.#statuses.set(link.id, 'publishing');
     this.#dueIn(soonMs);
     this.#notify();
   }

@@ -4,34 +4,7 @@ import type { LinkRefusal, LinkStatus } from '../../guests/members/service.ts';
 import { countOf } from '../../ui/quantities.ts';
 import { quoted } from '../../workspace/model/agreed.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
-
-const { guests, pollAnswers, slots, requests, requestsPerGuest, links } = guestLimits;
-
-const byKind = {
-  poll: {
-    about:
-      'Guests can see and answer this poll, also while nobody is online. They see nothing else of the space.',
-    limits: `Up to ${String(guests)} guests and ${String(pollAnswers)} choices. Nothing stops one person from answering under several names.`,
-    size: `A poll can have ${String(pollAnswers)} choices`,
-    reminder: 'please answer',
-  },
-  bookings: {
-    about:
-      'Guests can ask for places on this sheet, and see nothing else of the space. Their requests are decided when a member is online, or within a minute if the space has an always-on copy.',
-    limits: `Up to ${String(guests)} guests, ${String(slots)} coming slots and ${requests.toLocaleString('en')} requests, with ${String(requestsPerGuest)} bookings for each guest.`,
-    size: `A sheet can have ${String(slots)} coming slots`,
-    reminder: 'please sign up for',
-  },
-  page: {
-    about:
-      'Guests can read this page as it is now, with any names in it, and nothing else of the space. They see later changes only when you publish them.',
-    limits: 'Up to about 15,000 words. Pictures, files and comments are left out.',
-    size: 'A page can have about 15,000 words',
-    reminder: 'please read',
-  },
-};
-export const wordsFor = ({ kind }: ListedDocument) =>
-  byKind[kind === 'poll' || kind === 'bookings' ? kind : 'page'];
+import { wordsFor } from '../documents/guest-words.ts';
 
 export function statusWords(status: LinkStatus | LinkRefusal, document: ListedDocument): string {
   const title = quoted(document.shown);
@@ -45,7 +18,7 @@ export function statusWords(status: LinkStatus | LinkRefusal, document: ListedDo
     'too-large': `${title} is too large for a guest link. ${wordsFor(document).size}, and must fit 48 kB when compressed.`,
     tally: `${title} is a tally. Guests can answer only a poll with votes.`,
     kind: `${title} can’t be shown to guests.`,
-    'too-many': `A space can have ${String(links)} guest links. End one first.`,
+    'too-many': `A space can have ${String(guestLimits.links)} guest links. End one first.`,
     'not-offered':
       'Guest links need mailboxes, and this server offers none. Its host can start it with --mailboxes.',
     'not-writer': 'This device can’t change the space at the moment. Try again shortly.',

@@ -20,7 +20,8 @@ import { frameWords } from '../session/frame-words.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isLocalOnly } from '../sharing/ws-share.ts';
 import { copyPage, isOutdated } from './page-copy.ts';
-import { statusWords, words, wordsFor } from './words.ts';
+import { statusWords, words } from './words.ts';
+import { wordsFor } from '../documents/guest-words.ts';
 
 const button = (label: string, run: () => unknown, look = ''): TemplateResult =>
   html`<button type="button" class="button ${look}" @click=${run}>${label}</button>`;

@@ -24,6 +24,7 @@ import type { TreeOp } from '../../crdt/tree/messages.ts';
 import { treeKind } from '../../crdt/document/kinds.ts';
 import { pollTree } from '../../workspace/model/poll.ts';
 import { readGuests } from '../../guests/members/records.ts';
+import { followMoves } from '../documents/board/moves.ts';
 
 export interface NewsEntry {
   /** The same whenever the same thing is found. */
@@ -256,4 +257,11 @@ export class Finder {
       return [{ id: name, type, documentId, key, text: title, wallMs: Date.now(), askedMs: wallMs } as const];
     });
   }
+}
+
+/** Where its subject is now: a card may have moved to another board. */
+export function located(session: SpaceSession, entry: NewsEntry): NewsEntry {
+  const id = nodeOf(entry.key);
+  const card = id && followMoves(session, { documentId: entry.documentId, id });
+  return card ? { ...entry, documentId: card.documentId, key: keyOf(card.id) } : entry;
 }

@@ -14,7 +14,7 @@ import { whenOf } from '../../ui/when.ts';
 import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import type { NewsEntry } from './findings.ts';
+import { located, type NewsEntry } from './findings.ts';
 import { newsOf, type News } from './news.ts';
 import { canNotify, notifies, notify, setNotifying } from './notifications.ts';
 import { words } from './words.ts';
@@ -26,9 +26,6 @@ import { isDrawnName } from '../people/first-profile.ts';
 import { askFor } from '../../ui/ask.ts';
 import { nameLengthMax } from '../../base/limits.ts';
 import { readGuests } from '../../guests/members/records.ts';
-import { keyOf } from '../../ui/values.ts';
-import { nodeOf } from '../../workspace/model/edits.ts';
-import { followMoves } from '../documents/board/moves.ts';
 import { examples } from '../documents/examples.ts';
 
 export { newsOf };
@@ -57,7 +54,7 @@ export class WsNews extends LitElement {
         'message',
         ({ data }: MessageEvent<{ notified?: string } | null>) => {
           const entry = news.entries.find(({ id }) => id === data?.notified);
-          if (entry) this.#goTo(this.#located(entry));
+          if (entry) this.#goTo(located(this.session, entry));
         },
         ended,
       );
@@ -71,7 +68,7 @@ export class WsNews extends LitElement {
         notify(
           this.#sentence(entry),
           { body: entry.text, tag: entry.id, data: documentHref(this.session.spaceId, entry.documentId) },
-          () => this.#goTo(this.#located(entry)),
+          () => this.#goTo(located(this.session, entry)),
         );
     });
     return () => {
@@ -102,12 +99,6 @@ export class WsNews extends LitElement {
     if (type !== 'guests') return text;
     const guests = readGuests(this.session.valuesOf(documentId).document);
     return examples(guests.filter(one => !one.isRemoved && one.receivedMs >= wallMs).map(({ name }) => name));
-  }
-  /** Where its subject is now: a card may have moved to another board. */
-  #located(entry: NewsEntry): NewsEntry {
-    const id = nodeOf(entry.key);
-    const card = id && followMoves(this.session, { documentId: entry.documentId, id });
-    return card ? { ...entry, documentId: card.documentId, key: keyOf(card.id) } : entry;
   }
 
   #goTo(entry: NewsEntry): void {
@@ -160,7 +151,7 @@ export class WsNews extends LitElement {
 
   override render(): TemplateResult {
     const entries = this.#news.entries
-      .map(entry => this.#located(entry))
+      .map(entry => located(this.session, entry))
       .filter(entry => this.#documentOf(entry) !== undefined)
       .toReversed();
     const changed = this.view.documents.filter(({ documentId }) => this.#news.isChanged(documentId));

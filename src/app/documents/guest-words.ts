@@ -1,0 +1,31 @@
+/** What a guest link means for each kind of document that can have one. */
+import { guestLimits } from '../../guests/limits.ts';
+import type { ListedDocument } from './documents-controller.ts';
+
+const { guests, pollAnswers, slots, requests, requestsPerGuest } = guestLimits;
+
+const byKind = {
+  poll: {
+    about:
+      'Guests can see and answer this poll, also while nobody is online. They see nothing else of the space.',
+    limits: `Up to ${String(guests)} guests and ${String(pollAnswers)} choices. Nothing stops one person from answering under several names.`,
+    size: `A poll can have ${String(pollAnswers)} choices`,
+    reminder: 'please answer',
+  },
+  bookings: {
+    about:
+      'Guests can ask for places on this sheet, and see nothing else of the space. Their requests are decided when a member is online, or within a minute if the space has an always-on copy.',
+    limits: `Up to ${String(guests)} guests, ${String(slots)} coming slots and ${requests.toLocaleString('en')} requests, with ${String(requestsPerGuest)} bookings for each guest.`,
+    size: `A sheet can have ${String(slots)} coming slots`,
+    reminder: 'please sign up for',
+  },
+  page: {
+    about:
+      'Guests can read this page as it is now, with any names in it, and nothing else of the space. They see later changes only when you publish them.',
+    limits: 'Up to about 15,000 words. Pictures, files and comments are left out.',
+    size: 'A page can have about 15,000 words',
+    reminder: 'please read',
+  },
+};
+export const wordsFor = ({ kind }: ListedDocument) =>
+  byKind[kind === 'poll' || kind === 'bookings' ? kind : 'page'];

@@ -1,6 +1,5 @@
 /** The chunk of guest links. */
 import { serveGuests } from '../../guests/members/serve.ts';
-import { askWhileSending } from '../mailbox/before-unload.ts';
 import './ws-guest-bar.ts';
 
 export { showGuestLink } from './ws-guest-link.ts';
@@ -8,6 +7,11 @@ export { showGuestLink } from './ws-guest-link.ts';
 /** An organiser who sees "Confirmed" and closes the tab at once would otherwise leave the guest waiting. */
 export const serveGuestsInTab: typeof serveGuests = (runtime, names, sources) => {
   const service = serveGuests(runtime, names, sources);
-  askWhileSending(service, runtime.stopped);
+  const unloading = (event: Event): void => {
+    if (!service.isSending) return;
+    void service.sync();
+    event.preventDefault();
+  };
+  addEventListener('beforeunload', unloading, { signal: runtime.stopped });
   return service;
 };

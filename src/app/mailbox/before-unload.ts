@@ -1,11 +1,7 @@
 /** Asks before the tab closes while changes are about to reach the mailbox. */
+import type { MailboxService } from '../../space/services/mailbox.ts';
 
-interface Sender {
-  readonly isSending: boolean;
-  sync(): Promise<unknown>;
-}
-
-export function askWhileSending(mailbox: Sender, signal: AbortSignal): void {
+export function askWhileSending(mailbox: MailboxService, signal: AbortSignal): void {
   // The app reloads to open another space, and the next page uploads what is left.
   let isStaying = false;
   const { navigation } = globalThis as { navigation?: EventTarget };

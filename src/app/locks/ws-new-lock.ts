@@ -36,6 +36,7 @@ import { words as all } from './words.ts';
 import { styles } from './ws-new-lock.styles.ts';
 import { showModal } from '../../ui/back.ts';
 import { isAdmin, type AdminQuestion } from './admins.ts';
+import { guestLinksWarning } from '../documents/guest-links.ts';
 
 const words = all.newLock;
 
@@ -292,6 +293,7 @@ export class WsNewLock extends LitElement {
       rows !== undefined && question.type !== 'reading' && session.mailbox?.view.areGuestsKnown === false;
     const warning =
       `${mayMissGuests ? words.unseenGuests : ''} ${this.warningFor(this.#those(false))}`.trim();
+    const endsGuestLinks = question.type === 'reading' ? '' : guestLinksWarning(session);
     const keepOpen = (): void => {
       this.chosen = new Map([...this.chosen, ...open.map(deviceId => [deviceId, true] as const)]);
       this.dialog.focus();
@@ -302,6 +304,7 @@ export class WsNewLock extends LitElement {
       <p id="about">${about}</p>
       ${this.#own.length > 0 ? html`<p>${words.otherSpaces}</p>` : nothing}
       ${isFollowed ? nothing : html`<p>${isAdmin(session, locks.state) ? words.adminOffer : `${words.offer} ${hasCopy ? words.offerCopy : ''}`}</p>`}
+      ${endsGuestLinks && html`<p>${endsGuestLinks}</p>`}
       <fieldset ?disabled=${isLocking}>
         <legend>${words.stays}</legend>
         <div class="devices">

@@ -14,7 +14,7 @@ import { whenOf } from '../../ui/when.ts';
 import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import type { NewsEntry } from './findings.ts';
+import { located, type NewsEntry } from './findings.ts';
 import { newsOf, type News } from './news.ts';
 import { canNotify, notifies, notify, setNotifying } from './notifications.ts';
 import { words } from './words.ts';
@@ -25,6 +25,8 @@ import { documentHref } from '../session/route.ts';
 import { isDrawnName } from '../people/first-profile.ts';
 import { askFor } from '../../ui/ask.ts';
 import { nameLengthMax } from '../../base/limits.ts';
+import { readGuests } from '../../guests/members/records.ts';
+import { examples } from '../documents/examples.ts';
 
 export { newsOf };
 
@@ -52,7 +54,7 @@ export class WsNews extends LitElement {
         'message',
         ({ data }: MessageEvent<{ notified?: string } | null>) => {
           const entry = news.entries.find(({ id }) => id === data?.notified);
-          if (entry) this.#goTo(entry);
+          if (entry) this.#goTo(located(this.session, entry));
         },
         ended,
       );
@@ -66,7 +68,7 @@ export class WsNews extends LitElement {
         notify(
           this.#sentence(entry),
           { body: entry.text, tag: entry.id, data: documentHref(this.session.spaceId, entry.documentId) },
-          () => this.#goTo(entry),
+          () => this.#goTo(located(this.session, entry)),
         );
     });
     return () => {
@@ -91,6 +93,12 @@ export class WsNews extends LitElement {
   }
   #documentOf({ documentId }: NewsEntry): ListedDocument | undefined {
     return this.view.documents.find(one => one.documentId === documentId);
+  }
+
+  #textOf({ type, text, documentId, wallMs }: NewsEntry): string {
+    if (type !== 'guests') return text;
+    const guests = readGuests(this.session.valuesOf(documentId).document);
+    return examples(guests.filter(one => !one.isRemoved && one.receivedMs >= wallMs).map(({ name }) => name));
   }
 
   #goTo(entry: NewsEntry): void {
@@ -142,7 +150,10 @@ export class WsNews extends LitElement {
   }
 
   override render(): TemplateResult {
-    const entries = this.#news.entries.filter(entry => this.#documentOf(entry) !== undefined).toReversed();
+    const entries = this.#news.entries
+      .map(entry => located(this.session, entry))
+      .filter(entry => this.#documentOf(entry) !== undefined)
+      .toReversed();
     const changed = this.view.documents.filter(({ documentId }) => this.#news.isChanged(documentId));
     const hasNews = entries.length + changed.length > 0;
     // On a phone the rail is out of sight, so its button shows a dot (ws-topbar.styles.ts).
@@ -189,7 +200,7 @@ export class WsNews extends LitElement {
           entry =>
             html`<li>
               <button type="button" @click=${() => this.#goTo(entry)}>
-                <strong>${this.#sentence(entry)}</strong> <span dir="auto">${entry.text}</span>
+                <strong>${this.#sentence(entry)}</strong> <span dir="auto">${this.#textOf(entry)}</span>
                 <small>${this.#documentOf(entry)?.shown} · ${whenOf(entry.wallMs, Date.now())}</small>
               </button>
             </li>`,

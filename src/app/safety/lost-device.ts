@@ -22,6 +22,9 @@ import { words as lockWords } from '../locks/words.ts';
 import { type OpenSpace, applyRecord } from './open-spaces.ts';
 import type { Task, TaskContext } from './tasks.ts';
 import { words as all } from './words.ts';
+import { firstPageIdOf } from '../../base/ids.ts';
+import { liveLinks } from '../../guests/members/links.ts';
+import { guestLinksWarning } from '../documents/guest-links.ts';
 
 const words = all.lost;
 /** A thief can use the lost device's links in a second browser. Devices that came this recently are shown. */
@@ -58,7 +61,7 @@ export const reportLostDevice: Task = async context => {
   }
   const form = await askFor(
     words.question,
-    html`${keys.map(key => tick(key, describe(context, spaces, key), person.record.lost.includes(key)))}`,
+    html`${keys.map(key => tick(key, describe(context, spaces, key), person.record.lost.includes(key)))}${spaces.map(guestLinksOf)}`,
     ticked => (keys.some(key => ticked.has(key)) ? undefined : words.chooseOne),
   );
   const lost = keys.filter(key => form?.has(key));
@@ -90,6 +93,18 @@ export const reportLostDevice: Task = async context => {
     spaces.map(space => takeOut(context, space, loss, hadUntilNow.includes(space.runtime.spaceId))),
   );
 };
+
+function guestLinksOf({ name, runtime, locks, own }: Surveyed): unknown {
+  const { documents, replica, spaceId } = runtime;
+  const catalogue = documents.valuesOf(locks.admins.catalogueId);
+  const warning = guestLinksWarning({
+    catalogue,
+    firstPage: firstPageIdOf(locks.ciphers.crypto, spaceId),
+    pageOf: id => documents.textOf(id),
+    guestLinks: () => (own.length === 0 ? [] : liveLinks(catalogue.document, replica.gate)),
+  });
+  return warning && html`<p class="whole">${name}: ${warning}</p>`;
+}
 
 async function survey({ session, spaces, report }: TaskContext): Promise<Surveyed[]> {
   const opening = (await session.shelf.spaces()).map(async ({ spaceId, name }) => {

@@ -335,6 +335,10 @@ export class WsSpace extends LitElement {
           .textContent=${this.#remarks.said ?? view.announcement}
         ></p>
       </main>
+      <ws-guest-bar
+        .session=${session}
+        .document=${isElsewhere ? undefined : documents?.current}
+      ></ws-guest-bar>
       <ws-panel
         .view=${view}
         .session=${session}

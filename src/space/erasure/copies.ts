@@ -12,6 +12,7 @@ import { hashOf, noteIdOf, type Editor, tidyNote, tidyThread } from './tidy.ts';
 import type { Change } from './operations.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import type { Text } from '../../crdt/text/text.ts';
+import { tidyGuestEntry } from './tidy-guests.ts';
 
 /** As `Note` accepts. */
 const copyUnitsMax = 40_000;
@@ -49,6 +50,7 @@ export function deleteCopies(merged: Documents, catalogueId: DocumentId, changes
       ),
     );
     for (const [top, key = '', field = ''] of paths.values()) {
+      tidyGuestEntry(editor, id, top, key);
       const item = nodes.get(key);
       if (top === 'comments' && (field === 'quote' || field === 'context')) tidyThread(editor, id, key);
       else if (top === 'notes' && item !== undefined) {

@@ -17,6 +17,7 @@ import type { ErasurePort } from '../../replica/erasure-port.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { fileListIdOf } from '../files/list-id.ts';
 import { contentsOf, isSame, treesOf } from './contents.ts';
+import { tidyGuests } from './tidy-guests.ts';
 
 const knownKinds: readonly unknown[] = ['page', 'board', 'poll', 'bookings', 'lock', undefined];
 /** Without these, a card that has moved to another board could be there twice, and a seat be used again. */
@@ -74,6 +75,7 @@ export function tidy(editor: Editor, spaceId: SpaceId): void {
   // A recovery code's pointer has the name that the space had then. It is written anew under the lock.
   const pointers = documents.document(catalogueId).map('recoveryPointers');
   for (const code of pointers.keys()) editor.transact(catalogueId, () => void pointers.set(code, []));
+  tidyGuests(editor, catalogueId);
   for (const id of [...documents.documentIds()]) tidyValues(editor, id, documents.document(id).containers);
   tidyPictures(editor);
 }

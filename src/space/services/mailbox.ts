@@ -24,7 +24,9 @@ import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until, within } from '../until.ts';
 import { mailboxEntryOf, switchedOffAt, writeMailboxEntry } from '../mailbox/entry.ts';
 import { MailboxFiles, type FilesSource } from '../mailbox/mailbox-files.ts';
-import type { MailboxPorts } from '../../mailbox/ports.ts';
+import type { MailboxPorts, Reply } from '../../mailbox/ports.ts';
+import type { Request } from '../../mailbox/messages.ts';
+import { GuestEndings } from '../../guests/members/endings.ts';
 
 /** Own changes are uploaded after a pause this long, so that the host does not see the rhythm of typing. */
 const quietMs = 2000;
@@ -48,6 +50,8 @@ const catchUpMs = 10_000;
 
 /** Changes that the new mailbox lacks are looked for in this many earlier ones. */
 const earlierReadMax = 3;
+
+const unreachable: Reply = { type: 'refused', reason: 'unreachable' };
 
 /** Everything that belongs to one key of the space. */
 interface Opened {
@@ -76,6 +80,8 @@ export interface MailboxOptions {
   readonly isOnByDefault?: boolean;
   /** Without it, no attached file is uploaded or fetched. */
   readonly files?: FilesSource;
+  /** While it returns true, no request is made. A mailbox would carry changes across a link that was cut on purpose. */
+  readonly isCutOff?: () => boolean;
 }
 
 export class MailboxService implements Mailbox, Service {
@@ -89,6 +95,9 @@ export class MailboxService implements Mailbox, Service {
   #opened: Opened | undefined;
   #server: string | undefined;
   #keptDays: number | undefined;
+  /** Where the last fetch succeeded. `#server` changes while a fetch tries several. */
+  #fetchedFrom: string | undefined;
+  readonly #guestEndings = new GuestEndings(request => this.request(request));
   #isOffered: boolean | undefined;
   #isFirstFetchDone = false;
   #failure: MailboxFailure | undefined;
@@ -123,6 +132,7 @@ export class MailboxService implements Mailbox, Service {
       isUnattended: false,
       isOnByDefault: false,
       files: () => undefined,
+      isCutOff: () => false,
       ...options,
     };
     this.#quietMs = runtime.platform.host.traits().isMobile ? mobileQuietMs : quietMs;
@@ -223,6 +233,18 @@ export class MailboxService implements Mailbox, Service {
     if (opened?.replica !== this.#runtime.replica || opened.handover.state === 'pending') return false;
     if (!opened.files.isDelivered(own => opened.exchange.holds(own))) return false;
     return this.#failure !== 'not-offered' && this.#failure !== 'locked' && opened.exchange.holds(clock);
+  }
+
+  /** Like `holds`, without waiting for attached files or earlier keys. */
+  holdsChanges(clock: ReadonlyVectorClock): boolean {
+    return this.#opened?.replica === this.#runtime.replica && this.#opened.exchange.holds(clock);
+  }
+  /** A request to another mailbox on the same server. */
+  async request(request: Request): Promise<Reply> {
+    const { platform, replica, spaceId } = this.#runtime;
+    if (this.#isOffered === false) return { type: 'refused', reason: 'not-offered' };
+    if (this.#fetchedFrom === undefined || !replica.isOnline || this.#options.isCutOff()) return unreachable;
+    return (await platform.load.mailbox(spaceId)).request(this.#fetchedFrom, request, this.#closing.signal);
   }
 
   /** This copy has all that the mailbox of the space's present key held at the last fetch. */
@@ -424,6 +446,7 @@ export class MailboxService implements Mailbox, Service {
     let failure = await this.#fetch(exchange);
     this.#isFetched = failure === undefined;
     this.#fetchedInto = replica;
+    if (this.#isFetched) this.#fetchedFrom = this.#server;
     if (replica.history !== undefined && exchange.covered > 0)
       replica.history.signatureSource = opened.signatures;
     if (failure === undefined && this.#options.isOnByDefault && this.#entry === undefined) this.setOn(true);
@@ -473,6 +496,7 @@ export class MailboxService implements Mailbox, Service {
     }
     if (mayHandOver && isFilled && this.#isOn && opened.files.isPublished(clock => exchange.holds(clock)))
       await this.#handOver(opened, true);
+    await this.#guestEndings.send(replica.document(this.#catalogue), replica.gate, checksAll);
     if (!driver.isClosed) await this.#notes?.keepSummaries(keys.name, exchange.summaries);
     return failure;
   }
@@ -486,6 +510,7 @@ export class MailboxService implements Mailbox, Service {
     const ports = portsOf(runtime, {
       ...adapter,
       request: async request => {
+        if (this.#options.isCutOff()) return unreachable;
         const reply = await adapter.request(this.#server ?? '', request, this.#closing.signal);
         if ('keptDays' in reply) this.#keptDays = reply.keptDays;
         return reply;

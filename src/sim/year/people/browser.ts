@@ -2,7 +2,7 @@
 import { toHex } from '../../../base/bytes.ts';
 import type { DeviceId, SpaceId } from '../../../base/ids.ts';
 import { feedBatches } from '../../../space/backup/take-backup.ts';
-import { readWholeLog } from '../../../space/backup/whole-log.ts';
+import { copyLog } from '../../../space/backup/copy-log.ts';
 import { deviceOf } from '../../../space/locks/lock-state.ts';
 import {
   type RecoveryCode,
@@ -150,9 +150,9 @@ export class Browser {
   backUp(): Promise<BackupFile[]> {
     return Promise.all(
       [...this.spaces.values()].map(async ({ runtime }) => {
-        await readWholeLog(runtime.driver, runtime.replica);
+        const { backup } = await copyLog(runtime);
         const pointers = [...(await runtime.locks.load()).codes.pointers().keys()].map(bytesIn);
-        return { pointers, batches: [...runtime.replica.batchesBeyond(new Map())] };
+        return { pointers, batches: [...backup.batches] };
       }),
     );
   }

@@ -441,7 +441,7 @@ module.exports = {
           'crdt',
           'net/webrtc',
           'storage/indexeddb',
-          'space/(runtime|services|tab|web|locks|recovery|backup|reading|codemirror|files)',
+          'space/(runtime|services|tab|web|locks|recovery|backup|reading|codemirror|files|tables)',
         ),
         src('ui', 'bookings', 'guests', 'workspace/(model|export)'),
         '^package\\.json$',

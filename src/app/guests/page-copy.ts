@@ -7,6 +7,7 @@ import type { PageNode } from '../../guests/view.ts';
 import { safeHref } from '../../workspace/export/safe-href.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { exportedMarkdown } from '../../workspace/model/shown-markdown.ts';
 
 function nodesOf({ childNodes }: Node): PageNode[] {
   return [...childNodes].flatMap((node): PageNode[] => {
@@ -21,7 +22,7 @@ function nodesOf({ childNodes }: Node): PageNode[] {
 }
 
 const textHashOf = (session: SpaceSession, documentId: DocumentId): string =>
-  hashOf(session.pageOf(documentId).text(), 16);
+  hashOf(exportedMarkdown(session, documentId), 16);
 
 export async function copyPage(
   session: SpaceSession,

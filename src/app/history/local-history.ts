@@ -10,7 +10,7 @@ import type { PageHistory, PageVersion, PastMoment } from '../session/document-s
 import type { TableOrder } from '../../space/tables/order.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import type { LogReader } from '../../space/reading/log-reader.ts';
-import { timelineEngine } from '../session/timeline-engine.ts';
+import { loadTimeline, timelineEngine } from './timeline-engine.ts';
 
 export type AuthorOf = (replicaId: ReplicaId) => { readonly profile: Profile; readonly self: boolean };
 
@@ -68,6 +68,7 @@ export class LocalHistory implements PageHistory {
     return reading;
   }
   async #readNow(): Promise<void> {
+    await loadTimeline();
     const { catchUp, readTimeline } = timelineEngine();
     const reader = await this.#openReader();
     const segments = this.#segments;

@@ -8,7 +8,7 @@ import type { Divergence } from '../../replica/log/divergence.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { ApartStretch } from '../../replica/documents/text-timeline.ts';
 import type { SpaceDocuments, TextSession } from '../../space/documents.ts';
-import { timelineEngine } from '../session/timeline-engine.ts';
+import { timelineEngine } from '../history/timeline-engine.ts';
 import type { PageSession } from '../session/document-session.ts';
 import { LocalHistory, type AuthorOf } from '../history/local-history.ts';
 import { KeptUndo } from './kept-undo.ts';

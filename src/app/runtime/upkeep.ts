@@ -19,7 +19,7 @@ import type { LocalGroup } from './local-group.ts';
 import { cutOf } from '../../space/locks/lock-context.ts';
 import { mergeTexts } from '../merge/text/merge-texts.ts';
 import { keepTidy, tidyPage } from '../tables/tidying.ts';
-import { textSection } from '../../sync/batch.ts';
+import { textsIn } from '../../replica/documents/text-ops.ts';
 
 /** The log is searched once it has been quiet for this long, … */
 const quietMs = 500;
@@ -92,10 +92,8 @@ export class Upkeep {
       return false;
     }
     const window = concurrent ?? heldBatches(replica.delivered);
-    const sections = window.flatMap(({ body }) => (body.type === 'operations' ? body.sections : []));
-    const texts = sections.filter(({ kind }) => kind === textSection).map(({ documentId }) => documentId);
     const { length } = replica.delivered;
-    for (const documentId of new Set(texts)) tidyPage(session, documentId);
+    for (const documentId of textsIn(window)) tidyPage(session, documentId);
     // The window lacks what that wrote.
     if (replica.delivered.length > length) return false;
     if (!mergeTexts(session, window, concurrent === undefined)) return false;

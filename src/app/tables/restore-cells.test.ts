@@ -16,7 +16,6 @@ import {
 } from '../editor/table-edits.ts';
 import { entriesFor } from '../merge/open-entries.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { loadTimeline } from '../session/timeline-engine.ts';
 import { twoDevices } from '../testing/two-devices.ts';
 import { restoreDisplaced } from './restore-cells.ts';
 import { revertEdit } from './undo.ts';
@@ -79,7 +78,6 @@ test('one competing value is stored, and the export has both, also after a move 
 });
 
 test('History draws and restores the order that a table had', async () => {
-  await loadTimeline();
   const { ana, meet } = shared();
   const { history } = ana.pageOf(id);
   run(ana, moveRow(1));

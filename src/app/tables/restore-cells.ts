@@ -12,7 +12,6 @@ import {
 } from '../../space/tables/labels.ts';
 import type { ReviewEntry } from '../../workspace/model/review.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { loadTimeline } from '../session/timeline-engine.ts';
 import { compareIds, displacedIn, reviewDisplaced, wordsOf } from './displaced-words.ts';
 import { recordRestores } from './duplicates.ts';
 import { LabelledTables, isClosing } from './labelled-tables.ts';
@@ -94,7 +93,6 @@ export async function restoreDisplaced(
   if (documentId === undefined) return;
   const page = session.pageOf(documentId);
   // Tombstones have no text, so the rest of the row comes from the log.
-  await loadTimeline();
   await page.history.read('all');
   const deletedWith: DeletedWith = id => page.history.deletedWith(id);
   const left: Displaced[] = [];

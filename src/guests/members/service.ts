@@ -243,6 +243,8 @@ export class GuestService implements Service {
   get #mayWrite(): boolean {
     const { state, mustReopen, locks, replica } = this.#runtime;
     if (state !== 'running' || mustReopen || replica.gate?.isBehind === true) return false;
+    // Guests are told nothing on the word of a checkpoint's signer.
+    if (replica.verification.type === 'promised') return false;
     // While an admin's offer waits, a stolen device may be reading the views.
     if (locks.loaded?.isPaused === true) return false;
     return locks.state.role === 'writer' && !locks.state.isMoving && !locks.isRemoved;
@@ -335,10 +337,7 @@ export class GuestService implements Service {
     return 'publishing';
   }
 
-  /**
-   * Whether the changes so far are stored, and uploaded as far as they can be. A packed batch whose signature was lost
-   * with its author may never reach the mailbox, and must not stop a link for good.
-   */
+  /** Whether the mailbox holds the changes so far. */
   async #upload(): Promise<boolean> {
     const { mailbox } = this.#sources;
     const { driver, platform, replica } = this.#runtime;
@@ -348,7 +347,7 @@ export class GuestService implements Service {
     if (!(await within(platform, storedWithinMs, driver, () => covers(replica.durableClock, clock))))
       return false;
     await mailbox.catchUp();
-    return mailbox.holdsChanges(clock) || (mailbox.status.isFetched && mailbox.status.failure === undefined);
+    return mailbox.holdsChanges(clock);
   }
 
   async #viewOf(

@@ -40,7 +40,12 @@ test(
         }
         for (const { fromMs, untilMs } of [...bookings, ...faults])
           expect(untilMs).toBeGreaterThanOrEqual(fromMs);
-        if (experiment.places.length > 0) expect(verdicts.every(({ holds }) => holds)).toBe(true);
+        // Nobody can know that a disk behind a cut link was wiped, and the Lab rightly points that out.
+        const isWiped = experiment.steps.some(({ type }) => type === 'wipe');
+        const broken = verdicts.filter(
+          ({ holds, words }) => !holds && !(isWiped && words.includes('has a full copy')),
+        );
+        if (experiment.places.length > 0) expect(broken).toEqual([]);
         expect(play(experiment).hash).toBe(recording.hash);
       }),
       { numRuns: share(40) },

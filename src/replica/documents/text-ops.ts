@@ -27,3 +27,9 @@ export function textOpsIn(
   }
   return found;
 }
+
+/** The texts that these batches change. */
+export function textsIn(batches: Batches): Set<DocumentId> {
+  const sections = batches.flatMap(({ body }) => (body.type === 'operations' ? body.sections : []));
+  return new Set(sections.filter(({ kind }) => kind === textSection).map(({ documentId }) => documentId));
+}

@@ -12,6 +12,9 @@ import { hashOf, noteIdOf, type Editor, tidyNote, tidyThread } from './tidy.ts';
 import type { Change } from './operations.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import type { Text } from '../../crdt/text/text.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { nodeOf } from '../../workspace/model/edits.ts';
+import { fieldsOf } from '../recovery/same-person.ts';
 import { tidyGuestEntry } from './tidy-guests.ts';
 
 /** As `Note` accepts. */
@@ -62,11 +65,48 @@ export function deleteCopies(merged: Documents, catalogueId: DocumentId, changes
         if (title !== undefined && title !== (item ? item.tree.get(item.node, 'title') : entry.get('title')))
           editor.transact(id, () => void titles.delete(field));
       } else if (top === 'review' && id === catalogueId) {
-        const [, , , , text = ''] = [document.map(top).get(key) as unknown].flat();
-        if (text !== '' && !written.has(text)) editor.transact(id, () => void document.map(top).delete(key));
+        if (!isNewEntry(merged, document, key, changes.lacking, written))
+          editor.transact(id, () => void document.map(top).delete(key));
       }
     }
   }
+}
+
+const carries = (changes: readonly Change[] = [], { replicaId, counter }: OpId): boolean =>
+  changes.some(
+    ({ carried, end }) => carried.author === replicaId && carried.firstCounter <= counter && counter < end,
+  );
+
+/** Whether an entry of Review quotes nothing that the admin has erased. It may be the only copy of its words. */
+function isNewEntry(
+  merged: Documents,
+  catalogue: Document,
+  key: string,
+  lacking: Changes['lacking'],
+  written: ReadonlySet<unknown>,
+): boolean {
+  const [type, page, start, end, text = '', versions] = fieldsOf(catalogue.map('review').get(key));
+  if (type !== 'cell' && type !== 'versions') return text === '' || written.has(text);
+  const edits = lacking.get(page as DocumentId);
+  if (edits === undefined || catalogue.root.gSet('reviewed').has(key)) return false;
+  const first = nodeOf(type === 'cell' ? key.split(' ')[4] : start);
+  if (first === undefined) return false;
+  if (type === 'cell') return carries(edits, first);
+
+  // Versions also quote the letters that they have left alone. Those are not erased while their place is intact.
+  const texts = fieldsOf(versions)
+    .map(version => fieldsOf(version)[1])
+    .filter(one => typeof one === 'string');
+  const shown = merged.text(page as DocumentId);
+  const place = shown.slice(
+    shown.indexOf({ id: first, assoc: 1 }) ?? 0,
+    shown.indexOf({ id: nodeOf(end) ?? first, assoc: -1 }) ?? 0,
+  );
+  const typed = edits
+    .flatMap(change => (change.type === 'text' ? change.ops : []))
+    .map(op => (op.type === 'insert' ? op.text : ''))
+    .join('');
+  return place === texts[0] || texts.every(one => typed.includes(one));
 }
 
 /** Opening an imported note copies its stored value into a text. That copy loses what the erasure took from the value. */
@@ -98,13 +138,7 @@ function deleteMergedNote(
           }
         : [];
     });
-  const isCarried = ({ replicaId, counter }: OpId): boolean =>
-    lacking
-      .get(noteId)
-      ?.some(
-        ({ carried, end }) =>
-          carried.author === replicaId && carried.firstCounter <= counter && counter < end,
-      ) === true;
+  const isCarried = (character: OpId): boolean => carries(lacking.get(noteId), character);
   const hasSource = (changes: Changes['old'], hash: unknown): boolean =>
     valuesIn(editsOf(changes.get(id))).some(
       value => typeof value === 'string' && hashOf(hashOf(value) + value) === hash,

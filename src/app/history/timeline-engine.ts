@@ -1,12 +1,12 @@
 /** Reads a text's past out of the log. A separate chunk: nobody looks back on most pages. */
 import { assert } from '../../base/assert.ts';
-import type * as Timeline from '../history/timeline.ts';
+import type * as Timeline from './timeline.ts';
 
 let loaded: typeof Timeline | undefined;
 
 /** Wait for this before asking for a page's history. */
 export async function loadTimeline(): Promise<void> {
-  loaded = await import('../history/timeline.ts');
+  loaded = await import('./timeline.ts');
 }
 
 export function timelineEngine(): typeof Timeline {

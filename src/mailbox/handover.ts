@@ -144,9 +144,7 @@ export class Handover {
     replaces: readonly string[],
   ): Steps<MailboxFailure | undefined> {
     let left = mailboxLockBytesMax - lockOverheadBytes;
-    const fitting = records
-      .filter(({ length }) => (left -= length) >= 0)
-      .map(bytes => ({ bytes, batches: [] }));
+    const fitting = records.filter(({ length }) => (left -= length) >= 0).map(bytes => ({ bytes, runs: [] }));
     const put = yield* putPart(this.#ports, keys, fitting, { isLock: true, replaces, seenLocks: [] });
     if (typeof put === 'string') return put;
     this.#refreshed.add(keys.name);

@@ -1,11 +1,12 @@
 /** Erasing history through the libraries, on real folders. */
 import { once } from 'node:events';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { catalogueIdOf, type DocumentId } from '../base/ids.ts';
+import { catalogueIdOf, firstPageIdOf, type DocumentId } from '../base/ids.ts';
 import { markedInFolder } from '../space/erasure/marked.testing.ts';
 import { soon } from '../space/spaces.testing.ts';
 import { TestNetwork } from '../space/testing.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
+import { keyOf } from '../ui/values.ts';
 import { openWorkspace } from './index.ts';
 import type { cardFields } from './model/fields.ts';
 import { readReview } from './model/review.ts';
@@ -200,5 +201,45 @@ test(
       { id: untouched, note: 'Stays. Done.' },
     ]);
     expect(bo.open('board', 'Jobs').toJSON()).toEqual(board.toJSON());
+  },
+);
+
+test(
+  '[ERASE20] an absent member’s entries of Review keep new words, and bring no erased ones back',
+  { ...soon, tags: 'rest' },
+  async () => {
+    const ana = await network.open('Ana', options);
+    const bo = await network.open('Bo', options);
+    ana.page.set(`120 ${secret}`);
+    await network.sync(ana, bo);
+    network.partition(['Bo']);
+    const { documents, spaceId } = bo.runtime;
+    const page = firstPageIdOf(nobleCrypto, spaceId);
+    const catalogue = catalogueIdOf(nobleCrypto, spaceId);
+    bo.page.set(`120 ${secret} paid`);
+    const idAt = (at: number) => keyOf(bo.runtime.replica.text(page).relativePosition(at, 1).id!);
+    const versions = (first: number, last: number, ...texts: string[]) => [
+      'versions',
+      page,
+      idAt(first),
+      idAt(last),
+      '',
+      texts.map(text => [null, text]),
+    ];
+    const kept = {
+      [`${page} t r c ${idAt(12)} 4`]: ['cell', page, null, null, 'paid'],
+      intact: versions(0, 2, '120', '125'),
+    };
+    const erased = {
+      [`${page} t r c ${idAt(4)} 7`]: ['cell', page, null, null, secret],
+      deleted: versions(4, 10, secret, `${secret}!`),
+    };
+    bo.page.set(`120 ${secret}`);
+    for (const [key, entry] of Object.entries({ ...kept, ...erased }))
+      documents.valuesOf(catalogue).transact(document => document.map('review').set(key, entry));
+    await bo.token();
+    ana.page.set('120');
+    await eraseAndMeet(network, ana, bo);
+    expect(ana.runtime.replica.document(catalogue).map('review').keys()).toEqual(Object.keys(kept));
   },
 );

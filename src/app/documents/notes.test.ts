@@ -13,6 +13,7 @@ const boardId = 'b0'.repeat(16) as DocumentId;
 /** A card whose note a released version stored, on two devices. */
 function withOldNote(stored: string) {
   const { ana, bo, meet } = twoDevices();
+  ana.catalogue.transact(catalogue => catalogue.map('documents').map(boardId).set('kind', 'board'));
   ana.valuesOf(boardId).transact(document => addCard(document, addColumn(document, 'To do'), 'Shed'));
   const cardOf = (session: SpaceSession) =>
     readBoard(session.valuesOf(boardId).document, undefined, contextOf(session, boardId)).columns[0]!

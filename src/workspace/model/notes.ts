@@ -89,7 +89,7 @@ export class Note<Text extends NoteText = NoteText> {
   /** What the note says. Changes nothing, so readers see the same. */
   read(): string {
     const { page } = this;
-    const hidden = page.shownPlaces(this.#duplicates().map(({ duplicate }) => duplicate));
+    const hidden = page.shownPlaces(duplicatesIn(this.#facts.values()).map(({ duplicate }) => duplicate));
     let text = page.text();
     for (const { from, to } of hidden.toSorted((a, b) => b.from - a.from))
       text = text.slice(0, from) + text.slice(to);
@@ -105,7 +105,7 @@ export class Note<Text extends NoteText = NoteText> {
 
   /** Makes the text itself say what `read` returns. Call it before editing, and after changes. */
   settle(): void {
-    for (const { duplicate, original } of this.#duplicates()) this.#drop(duplicate, original);
+    for (const { duplicate, original } of duplicatesIn(this.#facts.values())) this.#drop(duplicate, original);
     this.#merge(this.#stored);
     // A list of thousands of cards reads only the texts of those that have a fact.
     if (!this.#facts.present && this.page.text() !== '') this.#record(hashOf(''));
@@ -151,20 +151,6 @@ export class Note<Text extends NoteText = NoteText> {
     return value === '' || this.#facts.has(hashOf(value)) ? undefined : missingFrom(text, value);
   }
 
-  /** Every copy but the first of its kind. The order is that of concurrent inserts in the text. */
-  #duplicates(): { readonly duplicate: Copy; readonly original: Copy }[] {
-    const copies = this.#facts
-      .values()
-      .flatMap(decodeCopy)
-      .sort((a, b) => (keyOf(a.target) < keyOf(b.target) ? -1 : 1));
-    return copies.flatMap(duplicate => {
-      const original = copies.find(
-        ({ hash, length }) => hash === duplicate.hash && length === duplicate.length,
-      );
-      return original === undefined || original === duplicate ? [] : [{ duplicate, original }];
-    });
-  }
-
   /** Deletes a duplicate, after repeating in the original what was edited in the duplicate. */
   #drop(duplicate: Copy, original: Copy): void {
     const { page } = this;
@@ -193,6 +179,25 @@ export class Note<Text extends NoteText = NoteText> {
       page.replace(indexOf(duplicate, offset - 1), indexOf(duplicate, offset), '');
     }
   }
+}
+
+/** Every copy but the first of its kind. The order is that of concurrent inserts in the text. */
+function duplicatesIn(facts: readonly Value[]): { readonly duplicate: Copy; readonly original: Copy }[] {
+  const copies = facts.flatMap(decodeCopy).sort((a, b) => (keyOf(a.target) < keyOf(b.target) ? -1 : 1));
+  return copies.flatMap(duplicate => {
+    const original = copies.find(
+      ({ hash, length }) => hash === duplicate.hash && length === duplicate.length,
+    );
+    return original === undefined || original === duplicate ? [] : [{ duplicate, original }];
+  });
+}
+
+/** The first character of each copy in a document's notes that repeats another. */
+export function duplicateStarts(document: Values['document']): OpId[] {
+  const notes = document.map('notes');
+  return notes
+    .keys()
+    .flatMap(key => duplicatesIn(notes.gSet(key).values()).map(({ duplicate }) => duplicate.target));
 }
 
 const unitOf = ({ target }: Copy, offset: number): IdRange => ({

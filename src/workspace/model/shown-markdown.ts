@@ -30,6 +30,9 @@ export function shownMarkdown(
     text += stored.slice(end, conflict.from).replace(/\]\((?=[^)\n]*$)/, '] (');
     text += before + versions.join(held.includes('\n') ? ' /\n' : ' / ') + after;
     end = conflict.to;
+    // A delimiter between punctuation and a letter closes nothing, so a word joiner goes before it.
+    if (/[\p{P}\p{S}]$/u.test(text.slice(-2)) && /^[*~]+[\p{L}\p{N}]/u.test(stored.slice(end, end + 8)))
+      text += '\u2060';
     joints.push({ shown: text.length, stored: end });
   }
   const mapped = (at: number, from: 'shown' | 'stored', to: 'shown' | 'stored'): number => {

@@ -275,7 +275,7 @@ async function openCell(text: string, at: number) {
   await userEvent.click(opened.root.querySelectorAll('td')[at]!);
   const cells = () =>
     [...opened.root.querySelectorAll('td')].map(
-      cell => cell.querySelector('input')?.value ?? cell.textContent,
+      cell => cell.querySelector('textarea')?.value ?? cell.textContent,
     );
   return { ...opened, cells };
 }
@@ -291,7 +291,7 @@ test('a click edits a cell in place; Tab goes on, adds a row at the end, and Esc
   expect(page.text()).toBe(
     'before\n\n| A | B |\n| - | - |\n| x \\| y | **b**! |\n| short | two |\n| new |  |\n\nafter',
   );
-  await eventually(() => expect(root.querySelector('input')).toBeNull());
+  await eventually(() => expect(root.querySelector('textarea')).toBeNull());
   expect([cells(), view.hasFocus]).toEqual([['x | y', 'b!', 'short', 'two', 'new', ''], true]);
 });
 

@@ -6,6 +6,9 @@ import type { DocumentId, ReplicaId } from '../../../base/ids.ts';
 import { heldBatches, windowOf } from '../../../replica/log/concurrent-batches.ts';
 import type { Replica } from '../../../replica/replica.ts';
 import { keyOf } from '../../../ui/values.ts';
+import { readCatalogue } from '../../../workspace/model/catalogue.ts';
+import { isNoteOf } from '../../../workspace/model/note-ids.ts';
+import { duplicateStarts } from '../../../workspace/model/notes.ts';
 import { addToReview } from '../../../workspace/model/review.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { closeSettledConflicts, storeVersions } from '../conflicts.ts';
@@ -40,9 +43,11 @@ function partsOf(chars: readonly Char[], starts: ReadonlySet<number>): { chars: 
     });
 }
 
-function examine({ chars, recent }: Weave, repair: Repair): Replacement[] {
+function examine({ chars, recent }: Weave, repair: Repair, duplicates: ReadonlySet<string>): Replacement[] {
   const roles = authoredRoles(chars);
-  const starts = lineStartsIn(chars, roles);
+  // Two copies of one stored note are not two people's lines: `Note` makes one of them.
+  const hasDuplicate = chars.some(({ id, insertedBy }) => insertedBy && duplicates.has(keyOf(id)));
+  const starts = hasDuplicate ? new Map<Char, string>() : lineStartsIn(chars, roles);
   const typeOf = new Map(chars.map(char => [char.id, roles.get(char)?.type]));
   // A version has its escapes and pairs, but nothing that begins a block.
   const inline = recent.filter(({ id }) => !/prefix|rule|fence/.test(typeOf.get(id) ?? ''));
@@ -91,9 +96,14 @@ function withPast(window: Batches, { delivered }: Replica): Batches {
 
 function apply(session: Session, documentId: DocumentId, weaves: readonly Weave[]): void {
   const repair = new Repair();
-  const found = weaves.flatMap(weave => examine(weave, repair));
+  const { replica } = session;
+  const owner = readCatalogue(session.catalogue.document, session.firstPage).documents.find(one =>
+    isNoteOf(documentId, one.documentId),
+  );
+  const duplicates = new Set(owner && duplicateStarts(replica.document(owner.documentId)).map(keyOf));
+  const found = weaves.flatMap(weave => examine(weave, repair, duplicates));
   const page = session.pageOf(documentId);
-  const deviceOf = (replicaId: ReplicaId) => session.replica.deviceOf(replicaId);
+  const deviceOf = (replicaId: ReplicaId) => replica.deviceOf(replicaId);
   // From the end, so that positions hold; at one position, the deletion comes first.
   const changes = [
     ...runsOf(

@@ -18,6 +18,8 @@ export interface Look {
   readonly tables: readonly Grid[];
   /** The cell whose field is open. */
   readonly cell: CellAddress | undefined;
+  /** The words of the selected cells, if several are selected. */
+  readonly selectedCells: string;
   /** The versions of each unsettled value. */
   readonly conflicts: readonly (readonly string[])[];
   /** Versions whose line or cell was deleted. Only Review shows them, and a pick restores them. */

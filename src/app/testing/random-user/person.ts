@@ -22,7 +22,8 @@ const lineShortcuts = ['# xx', '- xx', '1. xx', '> xx', '- [ ] xx'];
 const pastes = ['xx x', 'xx\nxx', 'xx\n\nxx'];
 
 const pick = <T>(all: readonly T[], n: number): T | undefined => all[n % all.length];
-const selected = ({ source, from, to }: Look): string => source.slice(from, to);
+const selected = ({ source, from, to, selectedCells }: Look): string =>
+  selectedCells || source.slice(from, to);
 const lineBefore = ({ source, from }: Look): string => source.slice(0, from).split('\n').at(-1) ?? '';
 const lineAfter = ({ source, to }: Look): string => source.slice(to).split('\n', 1)[0] ?? '';
 const isInCode = ({ source, from }: Look): boolean => source.slice(0, from).split(/`+/).length % 2 === 0;
@@ -64,7 +65,7 @@ function intentOfKey(key: string, look: Look): Intent {
     const copies = `${lines}\n${neighbour ?? ''}`;
     return { copies, signs: signsShown(look, copies) };
   }
-  if (from < to || !/Backspace|Delete/.test(key)) return { deletes: selected(look) };
+  if (selected(look) !== '' || !/Backspace|Delete/.test(key)) return { deletes: selected(look) };
   if (key.includes('Mod-')) return { deletes: lines };
   const nearest = key.endsWith('Delete')
     ? /^[ -~]*[^]?/.exec(source.slice(to))

@@ -25,6 +25,9 @@ export function lookAt({ state, contentDOM }: EditorView, session: SpaceSession)
       row: open.closest('tr')?.rowIndex ?? 0,
       column: open.cellIndex,
     },
+    selectedCells: [...contentDOM.querySelectorAll('[data-selected]')]
+      .map(cell => cell.querySelector('textarea')?.value ?? cell.textContent)
+      .join(' '),
     conflicts: openConflicts(session).map(versionTexts),
     placeless: openConflicts(session)
       .filter(one => !isDrawable(session.pageOf(one.documentId).crdt(), one))

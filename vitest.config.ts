@@ -13,6 +13,7 @@ import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { slimSimplePeer } from './scripts/build/slim-simple-peer.mjs';
 import { shellLaunch, wholeLaunch } from './scripts/chromium.mjs';
+import { LARGE_NURSERY } from './scripts/run.mjs';
 import { seededProperties } from './scripts/test/seeded-properties.ts';
 import { createSignalingServer, type SignalingServer } from './signaling-server/server.ts';
 import { signalingPath } from './src/net/signaling.ts';
@@ -57,6 +58,7 @@ const inNode = {
   // A full run does four times the random runs.
   testTimeout: process.env.PEERLOOM_FULL_RUN === undefined ? 300_000 : 1_200_000,
   hookTimeout: 300_000,
+  execArgv: [LARGE_NURSERY],
   setupFiles: ['scripts/equal-bytes.mjs'],
   // Some files wait more than they compute.
   maxWorkers: availableParallelism() + 1,
@@ -139,7 +141,13 @@ export default defineConfig({
       { plugins: [seededProperties], test: { ...inNode, name: 'plants', isolate: false, include: PLANTS } },
       {
         plugins: [seededProperties],
-        test: { ...inNode, name: 'costs', include: COUNTING, env: { PEERLOOM_OWN_PROCESS: 'yes' } },
+        test: {
+          ...inNode,
+          name: 'costs',
+          execArgv: [],
+          include: COUNTING,
+          env: { PEERLOOM_OWN_PROCESS: 'yes' },
+        },
       },
       {
         plugins: [signaling(), modulesKept, seededProperties],

@@ -12,6 +12,8 @@ import { killTree } from './kill-tree.mjs';
 export const ROOT = dirname(dirname(fileURLToPath(import.meta.url)));
 /** What ends a tool with the process that has started it. */
 const TIED = new URL('tied.mjs', import.meta.url).href;
+/** Tools and tests make short-lived garbage, so collecting it less often saves CPU time. `GOGC` does that for tools in Go. */
+export const LARGE_NURSERY = '--max-semi-space-size=96';
 
 /**
  * The script behind a tool's command, as its package.json names it.
@@ -40,13 +42,17 @@ export function run(script, args, { shown = false, env = {}, minutesMax, tied = 
   const colour = process.stdout.isTTY && !process.env['NO_COLOR'] ? { FORCE_COLOR: '1' } : { NO_COLOR: '1' };
   return new Promise(resolve => {
     const told = shown ? 'inherit' : 'pipe';
-    const child = spawn(process.execPath, [...(tied ? ['--import', TIED] : []), script, ...args], {
-      cwd: ROOT,
-      env: { ...process.env, ...colour, ...env },
-      stdio: [tied ? 'pipe' : shown ? 'inherit' : 'ignore', told, told],
-      // The leader of a group of its own, which can be ended as one.
-      detached: minutesMax !== undefined,
-    });
+    const child = spawn(
+      process.execPath,
+      [LARGE_NURSERY, ...(tied ? ['--import', TIED] : []), script, ...args],
+      {
+        cwd: ROOT,
+        env: { GOGC: '400', ...process.env, ...colour, ...env },
+        stdio: [tied ? 'pipe' : shown ? 'inherit' : 'ignore', told, told],
+        // The leader of a group of its own, which can be ended as one.
+        detached: minutesMax !== undefined,
+      },
+    );
     const stop = minutesMax === undefined ? () => {} : endInTime(child, minutesMax);
     let output = '';
     child.stdout?.on('data', chunk => (output += chunk));

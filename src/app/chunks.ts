@@ -7,7 +7,8 @@ import type { LazyAdapters } from '../space/runtime/platform.ts';
 import { retry } from '../space/runtime/retry.ts';
 import { webSystem } from '../space/web/system.ts';
 import { afterFirstPicture } from '../ui/after-frame.ts';
-import { loadTimeline } from './history/timeline-engine.ts';
+
+const loadTimeline = () => import('./history/timeline.ts');
 
 /**
  * `import()` answers in a later task even if the chunk is there. The browser would draw a frame in

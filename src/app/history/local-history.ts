@@ -3,6 +3,8 @@ import type { ReplicaId, DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
+import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
+import type * as Engine from './timeline.ts';
 import type { Copies } from '../../replica/peers/devices.ts';
 import type { TextTimeline } from '../../replica/documents/text-timeline.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
@@ -10,7 +12,6 @@ import type { PageHistory, PageVersion, PastMoment } from '../session/document-s
 import type { TableOrder } from '../../space/tables/order.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import type { LogReader } from '../../space/reading/log-reader.ts';
-import { loadTimeline, timelineEngine } from './timeline-engine.ts';
 
 export type AuthorOf = (replicaId: ReplicaId) => { readonly profile: Profile; readonly self: boolean };
 
@@ -21,7 +22,9 @@ export class LocalHistory implements PageHistory {
   readonly #driver: ReplicaDriver;
   readonly #documentId: DocumentId;
   readonly #authorOf: AuthorOf;
-  readonly #edit: (changes: readonly TextChange[], orders: readonly TableOrder[]) => boolean;
+  readonly #edit: (edits: (transaction: TextTransaction) => void) => boolean;
+  /** Loaded by the first read. */
+  #engine: typeof Engine | undefined;
   #segments = firstSegments;
   #read:
     | { readonly timeline: TextTimeline; readonly segments: number; readonly moments: PastMoment[] }
@@ -34,7 +37,7 @@ export class LocalHistory implements PageHistory {
     driver: ReplicaDriver,
     documentId: DocumentId,
     authorOf: AuthorOf,
-    edit: (changes: readonly TextChange[], orders: readonly TableOrder[]) => boolean,
+    edit: (edits: (transaction: TextTransaction) => void) => boolean,
   ) {
     this.#driver = driver;
     this.#documentId = documentId;
@@ -50,8 +53,12 @@ export class LocalHistory implements PageHistory {
   get #timeline(): TextTimeline | undefined {
     return this.#known?.isCurrent === true ? this.#known : undefined;
   }
-  #openReader(): Promise<LogReader> {
-    return timelineEngine().LogReader.open(this.#driver, this.#driver.replica);
+  async #loadEngine(): Promise<typeof Engine> {
+    this.#engine ??= await import('./timeline.ts');
+    return this.#engine;
+  }
+  async #openReader(): Promise<LogReader> {
+    return (await this.#loadEngine()).LogReader.open(this.#driver, this.#driver.replica);
   }
 
   get isRead(): boolean {
@@ -68,8 +75,7 @@ export class LocalHistory implements PageHistory {
     return reading;
   }
   async #readNow(): Promise<void> {
-    await loadTimeline();
-    const { catchUp, readTimeline } = timelineEngine();
+    const { catchUp, readTimeline } = await this.#loadEngine();
     const reader = await this.#openReader();
     const segments = this.#segments;
     if (this.#known !== undefined && this.#read?.segments === segments) return catchUp(reader, this.#known);
@@ -115,28 +121,33 @@ export class LocalHistory implements PageHistory {
   async versionAt(count: number): Promise<PageVersion> {
     const timeline = this.#known;
     if (timeline === undefined) throw new Error('the history has changed; choose the version again');
-    return timelineEngine().readVersion(await this.#openReader(), timeline, count);
+    return (await this.#loadEngine()).readVersion(await this.#openReader(), timeline, count);
   }
   versionText(version: PageVersion): string | undefined {
     return this.#timeline?.versionText(version);
   }
   tableOrdersAt(when: number | PageVersion): readonly TableOrder[] {
-    const { labelsOf, pastTableOrders } = timelineEngine();
+    const engine = this.#engine;
     const timeline = this.#timeline;
-    if (timeline === undefined || labelsOf(timeline.text).time === 0) return [];
+    if (timeline === undefined || engine === undefined || engine.labelsOf(timeline.text).time === 0)
+      return [];
     const version = typeof when === 'number' ? timeline.versionAt(when) : when;
-    return pastTableOrders(timeline.text, timeline.stateAt(version));
+    return engine.pastTableOrders(timeline.text, timeline.stateAt(version));
   }
   deletedWith(id: OpId): readonly KnownText[] {
     return this.#timeline?.deletedWith(id) ?? [];
   }
   restoreVersion(version: PageVersion): boolean {
-    const changes = this.#timeline?.changesTo(version);
-    return changes !== undefined && this.#edit(changes, this.tableOrdersAt(version));
+    return this.#restore(this.#timeline?.changesTo(version), this.tableOrdersAt(version));
   }
   restore(count: number): boolean {
-    const changes = this.#timeline?.changes(Infinity, count);
-    return changes !== undefined && this.#edit(changes, this.tableOrdersAt(count));
+    return this.#restore(this.#timeline?.changes(Infinity, count), this.tableOrdersAt(count));
+  }
+  #restore(changes: readonly TextChange[] | undefined, orders: readonly TableOrder[]): boolean {
+    return (
+      changes !== undefined &&
+      this.#edit(transaction => this.#engine?.restoreVersion(transaction, changes, orders))
+    );
   }
 }
 

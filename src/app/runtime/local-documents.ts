@@ -8,7 +8,6 @@ import type { Divergence } from '../../replica/log/divergence.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { ApartStretch } from '../../replica/documents/text-timeline.ts';
 import type { SpaceDocuments, TextSession } from '../../space/documents.ts';
-import { timelineEngine } from '../history/timeline-engine.ts';
 import type { PageSession } from '../session/document-session.ts';
 import { LocalHistory, type AuthorOf } from '../history/local-history.ts';
 import { KeptUndo } from './kept-undo.ts';
@@ -48,11 +47,11 @@ export class LocalDocuments {
     const { documentId } = text;
     const { driver } = this.#documents;
     const isNewcomer = this.#isNewcomer;
-    const history = new LocalHistory(driver, documentId, this.#writerOf, (changes, orders) => {
+    const history = new LocalHistory(driver, documentId, this.#writerOf, edits => {
       // The text contains words that are in no batch yet, and so in no version. Places in the two
       // would differ.
       if (driver.replica.isBatching) return false;
-      text.transact(transaction => timelineEngine().restoreVersion(transaction, changes, orders));
+      text.transact(edits);
       return true;
     });
     let isResumed = false;
@@ -110,7 +109,7 @@ export class LocalDocuments {
 
   /** What two sides wrote on a page while they were apart. */
   async merged(documentId: DocumentId, lanes: Divergence): Promise<readonly ApartStretch[]> {
-    const { LogReader, readTimeline } = timelineEngine();
+    const { LogReader, readTimeline } = await import('../history/timeline.ts');
     return (await readTimeline(new LogReader(this.#replica), documentId, lanes.fork)).merge(lanes);
   }
 }

@@ -14,7 +14,6 @@ export function mergeOf({ lanes, partedMs, joinedMs }: WatchedMerge, writerOf: A
   return { mine: changesIn(lanes.mine), theirs: changesIn(lanes.theirs), others, partedMs, joinedMs, beads };
 }
 
-/** The past's chunk must have loaded. */
 export function mergedPages(lanes: Divergence, documents: LocalDocuments): Promise<readonly MergedPage[]> {
   const ids = new Set<DocumentId>([...lanes.mine, ...lanes.theirs].flatMap(({ texts }) => texts));
   return Promise.all(

@@ -13,7 +13,7 @@ import type { Change } from './operations.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { nodeOf } from '../../workspace/model/edits.ts';
+import { parseOpId } from '../../crdt/parse-op-id.ts';
 import { fieldsOf } from '../recovery/same-person.ts';
 import { tidyGuestEntry } from './tidy-guests.ts';
 
@@ -89,7 +89,7 @@ function isNewEntry(
   if (type !== 'cell' && type !== 'versions') return text === '' || written.has(text);
   const edits = lacking.get(page as DocumentId);
   if (edits === undefined || catalogue.root.gSet('reviewed').has(key)) return false;
-  const first = nodeOf(type === 'cell' ? key.split(' ')[4] : start);
+  const first = parseOpId(type === 'cell' ? key.split(' ')[4] : start);
   if (first === undefined) return false;
   if (type === 'cell') return carries(edits, first);
 
@@ -100,7 +100,7 @@ function isNewEntry(
   const shown = merged.text(page as DocumentId);
   const place = shown.slice(
     shown.indexOf({ id: first, assoc: 1 }) ?? 0,
-    shown.indexOf({ id: nodeOf(end) ?? first, assoc: -1 }) ?? 0,
+    shown.indexOf({ id: parseOpId(end) ?? first, assoc: -1 }) ?? 0,
   );
   const typed = edits
     .flatMap(change => (change.type === 'text' ? change.ops : []))

@@ -2,11 +2,11 @@
  * Undoable edits of a document of named values. Applying an edit returns its inverse. An inverse is
  * an ordinary new edit, and does nothing if someone else has changed the same thing since.
  */
-import { isId, type ReplicaId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentSet } from '../../crdt/document/handles/sets.ts';
 import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
+import { parseOpId } from '../../crdt/parse-op-id.ts';
 import type { Parent, Spot } from '../../crdt/tree/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import { keyOf } from '../../ui/values.ts';
@@ -34,11 +34,8 @@ export const setMember =
     return setMember(setOf, value, !isMember);
   };
 
-/** Reads what `keyOf` wrote. */
-export function nodeOf(key: Value | undefined): OpId | undefined {
-  const [, replicaId = '', counter] = typeof key === 'string' ? (/^(\w+)\.(\d{1,15})$/.exec(key) ?? []) : [];
-  return isId(replicaId) ? { replicaId: replicaId as ReplicaId, counter: Number(counter) } : undefined;
-}
+/** The node that `keyOf` has named. */
+export const nodeOf = parseOpId;
 
 /** Whether this node exists and is not deleted. */
 export const isLive = (tree: DocumentTree, node: OpId): boolean =>

@@ -159,19 +159,22 @@ function completeCopy(text: string, state: EditorState): string {
   return textOf(restoreMarkup({ units: copied, deleted: new Set(), roles, survives: () => true }));
 }
 
-/** An undo, or someone else's edit, can leave the caret before a line's prefix. Words belong behind it. */
+/** An undo, or someone else's edit, can leave the caret before or in a line's prefix. Words belong behind it. */
 const typeBehindPrefix = EditorView.inputHandler.of((view, from, to, text) => {
   const line = view.state.doc.lineAt(from);
-  if (to !== line.from || /[#>\n]/.test(text) || view.compositionStarted) return false;
+  const { head, empty } = view.state.selection.main;
+  if (from !== to || !empty || /[#>\n]/.test(text) || view.compositionStarted) return false;
+  // A heading hides all blanks after its signs.
+  if (head !== line.from && view.state.sliceDoc(head - 1, head + 1) !== '  ') return false;
   const at = wordsFrom(view.state, line);
-  if (at > from)
-    view.dispatch({
-      changes: { from: at, insert: text },
-      selection: { anchor: at + text.length },
-      scrollIntoView: true,
-      userEvent: 'input.type',
-    });
-  return at > from;
+  if (head < line.from || at <= head) return false;
+  view.dispatch({
+    changes: { from: at, insert: text },
+    selection: { anchor: at + text.length },
+    scrollIntoView: true,
+    userEvent: 'input.type',
+  });
+  return true;
 });
 
 /** Joining lines, a browser clones their elements. CodeMirror would read those as new text, without their hidden markup. */

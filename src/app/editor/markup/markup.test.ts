@@ -1,5 +1,5 @@
 /** One person's keys in a real editor. `‸` marks the caret, or both ends of the selection. */
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { cdp } from 'vitest/browser';
 import { eventually } from '../../testing/eventually.ts';
 import { PlainPage } from '../../testing/plain-page.ts';
@@ -156,4 +156,18 @@ test('a word from an input method gets its style when the composition ends', asy
     });
   await cdp().send('Input.insertText', { text: '日本' });
   await eventually(() => expect(page.text()).toBe('a **日本**'));
+});
+
+test('keys between the hidden blanks of a heading stay in order', async () => {
+  expect(await afterKeys('# ‸ **a**', '231')).toBe('#  231**a**');
+});
+
+test('a cell stays open on a device that is too busy to parse in time', async () => {
+  let nowMs = Date.now();
+  const clock = vi.spyOn(Date, 'now').mockImplementation(() => (nowMs += 50));
+  onTestFinished(() => clock.mockRestore());
+  const page = open('A\n\nB\n\nC\n\n| D |\n| - |\n| e‸ |');
+  await type('fg');
+  expect(editor.view.contentDOM.querySelector('textarea')?.value).toBe('efg');
+  expect(page.text()).toContain('| efg |');
 });

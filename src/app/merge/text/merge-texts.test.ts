@@ -118,13 +118,16 @@ const prose =
 const table =
   'Costs\n\n| A | B | C |\n| --- | --- | --- |\n| a100 | b100 | c100 |\n| a200 | b200 | c200 |\n| a300 | b300 | c300 |';
 
-const proseActions = (words: string): Action[] => [
-  ...(Object.keys(lineMarks) as LineStyle[]).map(name => style(words, name)),
-  tick(words),
+const deleteLine = (words: string) =>
   on(words, 'delete line', view => {
     const { from, to } = view.state.doc.lineAt(view.state.selection.main.from);
     view.dispatch({ changes: { from, to: to + 1 } });
-  }),
+  });
+
+const proseActions = (words: string): Action[] => [
+  ...(Object.keys(lineMarks) as LineStyle[]).map(name => style(words, name)),
+  tick(words),
+  deleteLine(words),
   on(words, 'new line', view => {
     const { state } = view.state.update({
       selection: { anchor: view.state.doc.lineAt(view.state.selection.main.from).to },
@@ -269,6 +272,9 @@ const pasted = inTable('a100', 'paste', tables.fillCells([['a111'], ['a211']]));
 const writtenBelow = inTable('c300', 'write below', tables.leaveTable(true), 'Agreed ');
 
 const onceBroken: readonly Case[] = [
+  [prose, deleteLine('Paint'), retype('Paint', '150')],
+  [prose, deleteLine('Paint'), correct('Paint', 'Pain5')],
+  [prose, deleteLine('120'), correct('120', '125')],
   [prose, retype('Order', '150'), style('Order', 'Numbered list')],
   [table, pasted, inTable('a100', 'delete column', tables.deleteColumn)],
   [table, pasted, inTable('a100', 'move column', tables.moveColumn(1))],

@@ -1,7 +1,7 @@
 /** Keeps a line that one person wrote alone apart from what others wrote at the same place meanwhile. */
 import { prefixOf } from '../../editor/markup/layout.ts';
 import { isBlank, runsOf, type Roles } from '../../editor/markup/roles.ts';
-import { after, areConcurrent, isIn, shownOf, textOf, viewOf, type Char, type Edit } from './weave.ts';
+import { after, areConcurrent, isIn, shownOf, split, textOf, viewOf, type Char, type Edit } from './weave.ts';
 
 /** A character of content, by its index in the weave. */
 interface Written {
@@ -36,9 +36,39 @@ function belongApart(chars: readonly Char[], a: Written, b: Written, roles: Role
   );
 }
 
+/** What the line began with for the author of `edit`, unless `start` brings a prefix of its own. */
+function prefixBefore(chars: readonly Char[], start: Char, edit: Edit, roles: Roles): string {
+  const seen = textOf(viewOf(chars.slice(0, chars.indexOf(start)), after(edit)));
+  const lead = seen.slice(seen.lastIndexOf('\n') + 1);
+  return roles.get(start)?.type !== 'prefix' && prefixOf(lead) === lead ? lead : '';
+}
+
+/** Words that were written in a line while someone deleted it must not run into the line below. */
+function startsBelowDeletedLines(chars: readonly Char[], roles: Roles): Map<Char, string> {
+  const starts = new Map<Char, string>();
+  for (const { chars: line } of split(chars, ({ text, isShown }) => isShown && text === '\n')) {
+    const words = shownOf(line).filter(char => !isBlank(char) && !roles.has(char));
+    const written = words[0]?.insertedBy;
+    if (written === undefined || words.some(({ text }) => text === '|')) continue;
+    const breaks = line.filter(
+      ({ text, at }) => text === '\n' && (words[0]?.at ?? 0) < at && at <= (words.at(-1)?.at ?? 0),
+    );
+    const last = breaks.at(-1);
+    const deletion = last?.deletedBy[0];
+    if (last === undefined || deletion === undefined || !isIn(after(written), last)) continue;
+    // Whoever saw one of these words and deleted a break behind it has joined the lines on purpose.
+    const isJoined = breaks.some(({ deletedBy }) =>
+      deletedBy.some(edit => words.some(char => char.at < last.at && isIn(after(edit), char))),
+    );
+    const start = line.find(char => char.isShown && char.at >= last.at);
+    if (start && !isJoined) starts.set(start, prefixBefore(chars, start, deletion, roles));
+  }
+  return starts;
+}
+
 /** The characters before which a line must begin, each with the prefix that its author wrote behind. */
 export function lineStartsIn(chars: readonly Char[], roles: Roles): Map<Char, string> {
-  const starts = new Map<Char, string>();
+  const starts = startsBelowDeletedLines(chars, roles);
   const words = chars.flatMap((char, at) =>
     char.isShown && (char.text === '\n' || !(isBlank(char) || roles.has(char))) ? { ...char, at } : [],
   );
@@ -58,9 +88,7 @@ export function lineStartsIn(chars: readonly Char[], roles: Roles): Map<Char, st
         char => char.insertedBy?.clock.chain === first.edit.clock.chain && roles.get(char)?.type !== 'close',
       );
       if (start && earlier.some(other => belongApart(chars, other, first, roles))) {
-        const seen = textOf(viewOf(chars.slice(0, chars.indexOf(start)), after(first.edit)));
-        const lead = seen.slice(seen.lastIndexOf('\n') + 1);
-        starts.set(start, roles.get(start)?.type !== 'prefix' && prefixOf(lead) === lead ? lead : '');
+        starts.set(start, prefixBefore(chars, start, first.edit, roles));
         earlier = [];
       }
       earlier.push(first);

@@ -101,6 +101,10 @@ export function repairMarkup(
   noteLostLinks(shown, roles, restored, repair);
   for (const change of changesTo(shown, restored, from)) {
     repair.delete(shown.slice(change.from - from, change.to - from).filter(({ at }) => !leaving.has(at)));
-    repair.insert(change.from, change.insert);
+    // A version that leaves the text keeps its place, on the line before a new break.
+    repair.insert(
+      change.insert.startsWith('\n') && leaving.has(change.to - 1) ? change.to : change.from,
+      change.insert,
+    );
   }
 }

@@ -69,6 +69,17 @@ function areApart(letters: readonly Char[], base: Version, sides: readonly Side[
   );
 }
 
+/** One side has corrected a word whose other letters are gone: of "120" made "125", only the "5" would stay. */
+function isOrphanedCorrection(letters: readonly Char[], base: Version, version: Version): boolean {
+  const known = letters.filter(char => isIn(base, char) || isIn(version, char));
+  return split(known, isBlank).some(
+    ({ chars: word }) =>
+      word.some(char => char.isShown && !isIn(base, char)) &&
+      word.some(char => !isIn(version, char)) &&
+      word.some(char => !char.isShown && isIn(version, char)),
+  );
+}
+
 function isCompeting(
   letters: readonly Char[],
   base: Version,
@@ -82,6 +93,8 @@ function isCompeting(
     const written = new Set(texts.flatMap(partsOf));
     return partsOf(textOf(shown)).some(part => !written.has(part));
   };
+  if (sides.some(({ version }) => isOrphanedCorrection(letters, base, version)) && old.some(isBlank))
+    return true;
   if (old.some(isBlank) && texts.filter(text => text.trim() !== '').length < 2) return false;
   if (isInvented(numbersIn)) return true;
   // Deleting or replacing a passage competes with nothing that was merely typed in it or beside it.

@@ -1,4 +1,4 @@
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import '../../ui/tokens.css';
 import { compositionSuite, devtools } from './composition-suite.ts';
 
@@ -10,7 +10,8 @@ const [{ openEditor }, { EditorView }] = await Promise.all([
   import('./editor.ts'),
   import('@codemirror/view'),
 ]);
-afterAll(() => beAgent(userAgent));
+// CodeMirror has read it by now. A hook would not run in a tier that skips these tests, and later files would inherit it.
+await beAgent(userAgent);
 
 test('CodeMirror takes this for Android', () => {
   const { contentDOM } = new EditorView();

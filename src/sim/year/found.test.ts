@@ -1,5 +1,7 @@
 /** Years that once broke an invariant, with the settings that they had. */
 import { expect, test } from 'vitest';
+import { runPeople } from './people/neighbours.ts';
+import { planPeople } from './people/plan.ts';
 import { planYear, settingsOf } from './plan.ts';
 import { runYear } from './scenario.ts';
 
@@ -20,6 +22,14 @@ test.each([
   expect('erasureChecks' in counts).toBe(settings.erases);
   if (!settings.erases) expect('compactions' in counts).toBe(settings.compacts);
 });
+
+test.each([['[LOCK33] a device that has not heard of a theft does not vouch for the thief’s code', 20_018]])(
+  '%s',
+  { tags: 'rest' },
+  async (_, seed) => {
+    expect((await runPeople(planPeople(String(seed)))).violation).toBeUndefined();
+  },
+);
 
 test('a hundred seeds have every combination of packing, compacting and erasing', () => {
   const all = Array.from({ length: 100 }, (_, seed) => settingsOf(String(seed)));

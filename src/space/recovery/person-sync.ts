@@ -158,10 +158,8 @@ export class PersonService implements Service {
     const { current } = record;
     const counts = ({ key }: RecordedCode): boolean =>
       codes.all().some(one => codeIdOf(one.key) === codeIdOf(key));
-    const wanted =
-      current && (!withheld.includes(spaceId) || counts(current))
-        ? record.heldBy(person.key, current)
-        : undefined;
+    // Also where it counts already: our registration would keep a thief's code alive after the thief is removed.
+    const wanted = current && !withheld.includes(spaceId) ? record.heldBy(person.key, current) : undefined;
     const replaced = record.codes.slice(current ? 1 : 0).filter(counts);
     await codes.register(
       wanted,

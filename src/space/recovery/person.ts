@@ -63,7 +63,7 @@ export class Person {
     return this.#stored.record;
   }
 
-  /** The spaces that get the current code only after `confirmCode`, unless it counts there already. */
+  /** The spaces that get the current code only after `confirmCode`. */
   get withheld(): readonly string[] {
     return this.#stored.withheld;
   }

@@ -51,7 +51,7 @@ To test a node of a distributed systems course instead, see peerloom check --hel
   --tls CERT KEY          serve https with these two PEM files; other devices need it
   --mailboxes DIR         offer mailboxes, in this folder: encrypted changes wait there for people who aren't
                           online together. You can't read them. Each space switches its own on, in Share
-  --no-mailboxes          offer no mailboxes. A plain npm start offers small ones, to this computer only
+  --no-mailboxes          offer no mailboxes. Without options, a clone offers small ones to this computer only
   --keep LINK             keep a copy of this space here, so that people get changes while nobody else is
                           online; repeat it for more spaces. Anyone who can read the link can read the space
   --data DIR              the folder for these copies; .peerloom in your home folder by default

@@ -32,7 +32,7 @@ const rail = ({ page }: Writer) => page.getByRole('navigation', { name: 'Documen
 async function shareWithMailbox(writer: Writer): Promise<string> {
   const { page } = writer;
   await page.getByRole('button', { name: 'Share' }).click();
-  await expect(delivery(writer)).toContainText('only while you or another member has this space open');
+  await expect(delivery(writer)).toContainText('Keep this space available while you’re away?');
   await page.getByRole('switch', { name: 'Use a mailbox' }).click();
   await expect(delivery(writer)).toContainText('You can close this device');
   const link = await page.getByRole('textbox', { name: 'Invitation link' }).inputValue();

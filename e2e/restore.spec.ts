@@ -176,6 +176,7 @@ test('[VAULT13] the saved links of a vault survive turning on reading links, and
   const ana = await device(browser, server.url, 'Ana');
   await ana.type('Dig first.');
   await settings(ana);
+  await ana.page.getByText('Advanced').click();
   await button(ana.page, 'Set up a vault').click();
   const saved = (await save(ana, 'Save both links')).buffer.toString();
   const [spaceLink = '', keepLink = ''] = saved.match(/^http\S+/gm) ?? [];
@@ -188,6 +189,7 @@ test('[VAULT13] the saved links of a vault survive turning on reading links, and
     await ana.append(' Then sow.');
     await settings(ana);
     const readLink = await linkOf(ana, 'read');
+    await ana.page.getByText('Advanced').click();
     await button(ana.page, 'Bring up to date').click();
     await expect(said).toContainText('The vault is up to date.');
     await expect(said).not.toContainText(/has changed|new key/);

@@ -2,6 +2,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
+import { localMailboxesVariable } from '../signaling-server/options.mjs';
 
 export async function freePort(): Promise<number> {
   const probe = createServer().listen(0, '127.0.0.1');
@@ -28,11 +29,15 @@ export class AppServer {
   /** What it has written to standard error, which is passed on too. */
   warned = '';
   readonly #args: readonly string[];
+  readonly #script: string;
+  readonly #env: NodeJS.ProcessEnv;
   #process: ChildProcess | undefined;
 
-  private constructor(port: number, args: readonly string[]) {
+  private constructor(port: number, args: readonly string[], script = 'dist-node/peerloom.js', env = {}) {
     this.port = port;
     this.#args = args;
+    this.#script = script;
+    this.#env = env;
   }
 
   /** `args`: of the server's command line. `port`: a free one when absent. */
@@ -42,13 +47,22 @@ export class AppServer {
     return server;
   }
 
+  /** What `npm start` runs, without options. Only the folder of its mailboxes is the test's own. */
+  static async plain(mailboxDir: string): Promise<AppServer> {
+    const server = new AppServer(await freePort(), [], 'scripts/start.mjs', {
+      [localMailboxesVariable]: mailboxDir,
+    });
+    await server.start();
+    return server;
+  }
+
   get url(): string {
     return `http://localhost:${String(this.port)}`;
   }
 
   async start(): Promise<void> {
-    const child = spawn(process.execPath, ['dist-node/peerloom.js', ...this.#args], {
-      env: { ...process.env, PORT: String(this.port) },
+    const child = spawn(process.execPath, [this.#script, ...this.#args], {
+      env: { ...process.env, ...this.#env, PORT: String(this.port) },
       stdio: ['ignore', 'ignore', 'pipe'],
     });
     this.#process = child;

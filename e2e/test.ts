@@ -12,6 +12,8 @@ interface Fixtures {
   server: AppServer;
   /** Starts a server with command-line `args`, on a free port by default. It stops with the test. */
   startServer: StartServer;
+  /** The server of a plain `npm start`, which offers mailboxes. */
+  plainServer: AppServer;
   closeContexts: undefined;
 }
 
@@ -26,6 +28,11 @@ export const test = base.extend<Fixtures>({
     await Promise.all(servers.map(server => server.stop()));
   },
   server: async ({ startServer }, use) => use(await startServer()),
+  plainServer: async ({}, use, info) => {
+    const server = await AppServer.plain(info.outputPath('mailboxes'));
+    await use(server);
+    await server.stop();
+  },
   // Playwright closes only the context that it made. The pages of the others would keep dialling a
   // server that is gone, and slow down every later test.
   closeContexts: [

@@ -48,6 +48,7 @@ async function settings({ page }: Writer): Promise<Locator> {
     await page.evaluate(() => (location.hash = '#/settings'));
     await expect(vault).toBeAttached({ timeout: 2000 });
   }).toPass();
+  if (!(await vault.isVisible())) await page.getByText('Advanced').click();
   await expect(vault).toContainText('sees sizes, times and network addresses');
   return vault;
 }

@@ -94,7 +94,7 @@ test('a club plans a date, books, waits, assigns cards, and finds what is new af
 
   // The invitation opens the poll, also on a phone.
   await button(ana, 'Share').click();
-  await expect(ana.getByText('The link still gives access to the whole space')).toBeVisible();
+  await expect(ana.getByText('Anyone with this link can read and edit everything')).toBeVisible();
   const link = await box(ana, 'Invitation link').inputValue();
   await look(ana, 'share');
   await ana.keyboard.press('Escape');

@@ -76,6 +76,6 @@ export function readVaultOptions(
 
 function whyNoKeepLink(link: string): string {
   return decodeLinkFragment(link.slice(link.indexOf('#') + 1)).ok
-    ? 'This is the link of a space: anyone who has it can read the space, and a vault must not. Nothing was stored. Ask for the keep link from Settings, Vault.'
-    : 'This isn’t a whole keep link. Copy it from Settings, Vault.';
+    ? 'This is the link of a space: anyone who has it can read the space, and a vault must not. Nothing was stored. Ask for the keep link from Settings, Advanced, Vault.'
+    : 'This isn’t a whole keep link. Copy it from Settings, Advanced, Vault.';
 }

@@ -1,7 +1,7 @@
 /**
- * The README's pictures, small enough to travel with the code: four that stand still, and a split
- * that heals.
+ * The pictures of the README and the guides, as a plain `npm start` shows them.
  */
+import type { Page } from '@playwright/test';
 import sharp from 'sharp';
 import { atRest } from '../../src/app/testing/at-rest.ts';
 import { Booker } from '../booking.ts';
@@ -15,23 +15,23 @@ const wide = { viewport: { width: 1280, height: 800 } };
 async function picture({ page }: Writer, name: string): Promise<void> {
   // What just happened is said for a moment.
   await expect(page.locator('ws-space .status')).toBeEmpty();
+  await save(page, name);
+}
+async function save(page: Page, name: string): Promise<void> {
   await page.evaluate(atRest);
   await sharp(await page.screenshot())
     .webp({ quality: 75, effort: 6 })
     .toFile(`${folder}/${name}.webp`);
 }
 
-test('the Lab, when both sides have booked', async ({ browser, server }) => {
+test('the Lab, when both sides have booked', async ({ browser, plainServer: server }) => {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.goto(`${server.url}/lab#/ten-o-clock/5`);
   await expect(page.locator('lab-map')).toContainText('Confirmed');
-  await page.evaluate(atRest);
-  await sharp(await page.screenshot())
-    .webp({ quality: 75, effort: 6 })
-    .toFile(`${folder}/lab.webp`);
+  await save(page, 'lab');
 });
 
-test('a page that four people write; offline, in the dark', async ({ browser, server }) => {
+test('a page that four people write; offline, in the dark', async ({ browser, plainServer: server }) => {
   const light: Look = { ...wide, colorScheme: 'light' };
   const { yoko, ana } = await fourPeople(browser, server.url, light, { ...wide, colorScheme: 'dark' });
   await picture(yoko, 'page');
@@ -44,7 +44,7 @@ test('a page that four people write; offline, in the dark', async ({ browser, se
   await picture(ana, 'offline');
 });
 
-test('a booking sheet on a phone, a board beside it', async ({ browser, server }) => {
+test('a booking sheet on a phone, a board beside it', async ({ browser, plainServer: server }) => {
   const ana = new Booker(
     await open(browser, server.url, 'Ana', { viewport: { width: 1400, height: 760 } }),
     'Ana',
@@ -94,7 +94,7 @@ test('a booking sheet on a phone, a board beside it', async ({ browser, server }
   await picture(ana.writer, 'board');
 });
 
-test('a split, and its healing', async ({ browser, server }) => {
+test('a split, and its healing', async ({ browser, plainServer: server }) => {
   const [width, height] = [640, 440];
   const look: Look = { viewport: { width, height }, deviceScaleFactor: 1, colorScheme: 'light' };
   const ana = await open(browser, server.url, 'Ana', look);
@@ -159,4 +159,65 @@ test('a split, and its healing', async ({ browser, server }) => {
   )
     .webp({ quality: 75, effort: 6, loop: 0, delay: frames.map(({ ms }) => ms) })
     .toFile(`${folder}/healing.webp`);
+});
+
+test('for the groups’ guide: Share, a table, a poll, and its guest link on a phone', async ({
+  browser,
+  plainServer: server,
+}) => {
+  const look: Look = { viewport: { width: 1200, height: 720 }, deviceScaleFactor: 1.5, locale: 'en-GB' };
+  const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+  const ana = await open(browser, server.url, 'Ana', look);
+  const { page } = ana;
+  await page.keyboard.insertText(
+    [
+      'Summer party\n\nWe meet at the **boat house**. Please add what you bring.\n\n## Who brings what\n',
+      '| What | Who | Cost |\n| --- | --- | ---: |\n| Smoked fish | Ana | 45 |\n| Lanterns | Bo | 18 |\n| Cake | Yoko | 12 |',
+      '\n- [x] Ask the harbour master\n- [ ] Borrow ten chairs\n',
+    ].join('\n'),
+  );
+  await button(page, 'Share').click();
+  await expect(button(page, 'Yes')).toBeVisible();
+  await expect(page.getByText('Manage links')).toBeVisible();
+  await picture(ana, 'share');
+  await page.keyboard.press('Escape');
+  const bo = await open(browser, await ana.shareLink(), 'Bo', look);
+  await ana.connectedTo(1);
+  await ana.editor.getByText('Lanterns').click();
+  await expect(page.getByRole('toolbar')).toBeVisible();
+  await picture(ana, 'table');
+
+  await button(page, 'New document').click();
+  await page.getByRole('menuitem', { name: 'Poll' }).click();
+  await page.getByRole('textbox', { name: 'Name of the poll' }).fill('Which evening?');
+  for (const day of [5, 12, 19]) {
+    await page
+      .getByRole('textbox', { name: 'Add an answer' })
+      .fill(`${String(day)} June ${String(new Date().getFullYear() + 1)} 18:00-22:00`);
+    await page.keyboard.press('Enter');
+    await button(page, 'Add 1 date').click();
+  }
+  await bo.page.getByRole('link', { name: 'Which evening?' }).click();
+  for (const [voter, replies] of [
+    [ana, [/^Yes: /, /^Yes: /, /^No: /]],
+    [bo, [/^No: /, /^Yes: /, /^If need be: /]],
+  ] as const)
+    for (const [date, reply] of replies.entries()) await button(voter.page, reply).nth(date).click();
+  await expect(page.getByRole('main')).toContainText('1 if need be');
+  await picture(ana, 'poll');
+
+  await button(page, 'Which evening?: more').click();
+  await page.getByRole('menuitem', { name: 'Guest link…' }).click();
+  await button(page, 'Make a guest link').click();
+  await expect(page.getByRole('dialog')).toContainText('Guests see the latest version');
+  const guest = await browser.newPage({
+    ...look,
+    viewport: { width: 390, height: 780 },
+    deviceScaleFactor: 2,
+    hasTouch: true,
+  });
+  await guest.goto(await page.getByRole('textbox', { name: 'Guest link' }).inputValue());
+  await guest.getByLabel('Your name').fill('Pia');
+  await guest.getByLabel('Yes').nth(1).check();
+  await save(guest, 'guest');
 });

@@ -31,6 +31,7 @@ export const icons = {
   more: icon(
     svg`<circle cx="12" cy="12" r="1"/><circle cx="19" cy="12" r="1"/><circle cx="5" cy="12" r="1"/>`,
   ),
+  help: icon(svg`<circle cx="12" cy="12" r="10"/><path d="M9.1 9a3 3 0 0 1 5.8 1c0 2-3 3-3 3M12 17h.01"/>`),
   plus: icon(svg`<path d="M5 12h14"/><path d="M12 5v14"/>`),
   minus: icon(svg`<path d="M5 12h14"/>`),
   home: icon(

@@ -6,11 +6,15 @@
  */
 import { Facet, Prec, StateEffect, StateField, type EditorState, type Extension } from '@codemirror/state';
 import { EditorView, ViewPlugin, keymap, type Command, type ViewUpdate } from '@codemirror/view';
+import { render, type TemplateResult } from 'lit';
 import { cellKeys, focusCaret } from './preview/cell-editor.ts';
 import { caretCell } from './preview/tables.ts';
 
 export interface Choice {
   readonly label: string;
+  readonly icon?: TemplateResult;
+  /** A rule is drawn between neighbours of different groups. */
+  readonly group?: string;
   /** Said behind the label, more quietly. */
   readonly hint?: string;
   /** Replaces the typed letters. */
@@ -150,6 +154,8 @@ const list = ViewPlugin.fromClass(
         item.id = `caret-menu-${String(index)}`;
         item.role = 'option';
         item.ariaSelected = String(index === open.chosen);
+        if (index > 0 && choice.group !== open.found[index - 1]?.group) item.className = 'cm-group-start';
+        if (choice.icon !== undefined) render(choice.icon, item);
         item.append(choice.label);
         if (choice.hint !== undefined) {
           const hint = document.createElement('span');
@@ -232,7 +238,7 @@ const look = EditorView.theme({
     zIndex: '300',
     width: '248px',
     maxWidth: '100%',
-    maxHeight: '380px',
+    maxHeight: '490px',
     margin: '4px 0',
     padding: '4px',
     overflowY: 'auto',
@@ -245,12 +251,30 @@ const look = EditorView.theme({
   },
   '.cm-menu li': {
     display: 'flex',
-    justifyContent: 'space-between',
-    gap: '12px',
+    gap: '10px',
     padding: '6px 10px',
     borderRadius: 'var(--radius)',
     overflowWrap: 'anywhere',
     cursor: 'pointer',
+  },
+  '.cm-menu .icon': {
+    flex: 'none',
+    width: '17px',
+    height: '20px',
+    fill: 'none',
+    stroke: 'var(--ink-2)',
+    strokeWidth: '1.8',
+    strokeLinecap: 'round',
+    strokeLinejoin: 'round',
+  },
+  '@media not (pointer: coarse)': {
+    '.cm-group-start': { position: 'relative', marginTop: '9px' },
+    '.cm-group-start::before': {
+      content: '""',
+      position: 'absolute',
+      inset: '-5px 0 auto',
+      borderTop: '1px solid var(--line)',
+    },
   },
   '@media (pointer: coarse)': {
     // Little height is left above a keyboard.
@@ -258,7 +282,13 @@ const look = EditorView.theme({
     '.cm-menu li': { paddingBlock: '12px' },
   },
   '.cm-menu li[aria-selected=true]': { background: 'var(--thread-soft)' },
-  '.cm-menu span': { flex: 'none', color: 'var(--ink-3)', fontFamily: 'var(--mono)', fontSize: '12px' },
+  '.cm-menu span': {
+    flex: 'none',
+    marginInlineStart: 'auto',
+    color: 'var(--ink-3)',
+    fontFamily: 'var(--mono)',
+    fontSize: '12px',
+  },
 });
 
 export const caretMenu: Extension = [

@@ -4,6 +4,7 @@ import { keymap, type EditorView } from '@codemirror/view';
 import { attachFiles, chooseAttachments } from './attaching.ts';
 import { menuSource, toggleMenu, type Choice } from './caret-menu.ts';
 import { chooseImage } from './choose-image.ts';
+import { icons } from './icons.ts';
 import { lineMarks, setLineStyle, type LineStyle } from './line-styles.ts';
 import { askForLink } from './link-form.ts';
 import { nodeAround } from './markup/complete-edit.ts';
@@ -27,11 +28,23 @@ const synonyms: Readonly<Record<string, string>> = {
   Line: 'divider separator horizontal rule hr',
 };
 
+const styleLooks: Readonly<Record<LineStyle, Pick<Choice, 'icon' | 'group'>>> = {
+  Text: { icon: icons.text, group: 'text' },
+  Heading: { icon: icons.heading, group: 'text' },
+  Subheading: { icon: icons.subheading, group: 'text' },
+  'Small heading': { icon: icons.smallHeading, group: 'text' },
+  Checklist: { icon: icons.checklist, group: 'indented' },
+  List: { icon: icons.list, group: 'indented' },
+  'Numbered list': { icon: icons.numbered, group: 'indented' },
+  Quote: { icon: icons.quote, group: 'indented' },
+};
+
 const styles = (Object.keys(lineMarks) as LineStyle[]).map((label): Choice => ({
   label,
+  ...styleLooks[label],
   run: view => view.dispatch(setLineStyle(view.state, label)),
 }));
-const link: Choice = { label: 'Link', run: askForLink };
+const link: Choice = { label: 'Link', icon: icons.link, group: 'objects', run: askForLink };
 
 /** Writes a block with the caret between its two parts. Dashes directly below words would make a heading. */
 const block =
@@ -54,12 +67,19 @@ function blocks(state: EditorState): Choice[] {
   const picture = state.facet(chooseImage);
   return [
     ...styles.slice(1),
-    { label: 'Table', run: view => view.dispatch(insertTable(view.state)) },
+    {
+      label: 'Table',
+      icon: icons.table,
+      group: 'objects',
+      run: view => view.dispatch(insertTable(view.state)),
+    },
     link,
-    ...(picture ? [{ label: 'Picture', run: picture }] : []),
-    ...(state.facet(attachFiles) ? [{ label: 'File', run: chooseAttachments }] : []),
-    { label: 'Code', run: block('```\n', '\n```') },
-    { label: 'Line', run: block('---\n') },
+    ...(picture ? [{ label: 'Picture', icon: icons.picture, group: 'objects', run: picture }] : []),
+    ...(state.facet(attachFiles)
+      ? [{ label: 'File', icon: icons.file, group: 'objects', run: chooseAttachments }]
+      : []),
+    { label: 'Code', icon: icons.code, group: 'text', run: block('```\n', '\n```') },
+    { label: 'Line', icon: icons.line, group: 'text', run: block('---\n') },
     ...styles.slice(0, 1),
   ];
 }

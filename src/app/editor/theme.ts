@@ -36,7 +36,13 @@ export const theme = EditorView.theme({
   '.cm-placeholder': { color: 'var(--ink-3)' },
 
   // The space around them is less than that between paragraphs: see `.md-gap`.
-  '.md-h1': { fontSize: '32px', lineHeight: '40px', letterSpacing: '-0.012em', padding: '16px 0 8px' },
+  '.md-title': { fontWeight: '600' },
+  '.md-h1, .md-title': {
+    fontSize: '32px',
+    lineHeight: '40px',
+    letterSpacing: '-0.012em',
+    padding: '16px 0 8px',
+  },
   '.md-h2': { fontSize: '21px', letterSpacing: '-0.005em', padding: '16px 0 4px' },
   '.md-h3': { fontSize: '18px', padding: '10px 0 2px' },
   '.cm-line:first-child': { paddingTop: '0' },
@@ -125,6 +131,6 @@ export const theme = EditorView.theme({
     },
   },
   '@media (max-width: 699px)': {
-    '.md-h1': { fontSize: '27px', lineHeight: '34px' },
+    '.md-h1, .md-title': { fontSize: '27px', lineHeight: '34px' },
   },
 });

@@ -268,17 +268,17 @@ export const words = {
     removeReported: 'Remove it…',
     nowAdmin: [
       'You’re now an admin of this space.',
-      'You can remove people and lost devices, end links and erase history.',
+      'You can remove people and lost devices in People, end links in Share, and erase history in Settings.',
     ],
     copy: [
-      'This copy is from before access last changed.',
-      'If a member has the space, ask them for a new link. If nobody does, go on from this copy.',
+      'This is an older copy, and isn’t connected to the others.',
+      'The space got a new link since. Ask a member for it. Only if nobody has the space any more, go on from this copy and invite the others again.',
     ],
     goOnCopy: 'Go on from this copy…',
     stillOpen: 'Earlier links still open what was in the mailbox, until the new mailbox has everything.',
     noRoom: [
-      'The server has no room for both the old mailbox and the new one.',
-      'Earlier links still open the old one. Empty it now? Until the new one is filled, the space is then only on its members’ devices.',
+      'The server is too full to finish the change of access.',
+      'Earlier links still open the old mailbox, the server’s copy of this space. Emptying it stops that and makes room. Members’ devices keep everything; leave this one open until the new mailbox is filled.',
     ],
     emptyOld: 'Empty the old mailbox',
     without: (names: readonly string[]): string => `Without: ${names.join(', ')}.`,

@@ -5,7 +5,7 @@ export const styles = css`
     display: block;
   }
   section {
-    display: flex;
+    display: var(--notice-display, flex);
     align-items: center;
     gap: 8px 12px;
     padding: 10px 16px;
@@ -42,7 +42,7 @@ export const styles = css`
     section:has(.primary, .caution) {
       flex-wrap: wrap;
     }
-    section:has(.caution) .says {
+    section:has(.primary, .caution) .says {
       flex-basis: 80%;
     }
     .buttons:has(.primary),

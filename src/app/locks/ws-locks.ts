@@ -21,10 +21,19 @@ import './ws-new-lock.ts';
 import './ws-unshared.ts';
 import type { LockQuestion, WsNewLock } from './ws-new-lock.ts';
 import { askToMakeAdmin, type AdminQuestion, isAdmin } from './admins.ts';
+import { ExpiryController } from '../status/expiry-controller.ts';
+import { setUrgency, type Urgency } from '../status/urgency.ts';
 
 const words = all.notices;
 /** A link is mostly confirmed with the first device that is met. */
 const enteringMs = 10_000;
+
+interface Line {
+  readonly urgency: Urgency;
+  /** It only confirms what the person has just done. */
+  readonly expires?: boolean;
+  readonly content: TemplateResult;
+}
 
 @customElement('ws-locks')
 export class WsLocks extends LitElement {
@@ -41,6 +50,8 @@ export class WsLocks extends LitElement {
   /** For a browser that stores nothing. */
   @state() private closed: ReadonlySet<string> = new Set();
   @query('ws-new-lock') private dialog!: WsNewLock;
+  #line: Line | undefined;
+  readonly #expiry = new ExpiryController(this, () => this.#markRead());
 
   constructor() {
     super();
@@ -71,28 +82,35 @@ export class WsLocks extends LitElement {
       import('./erased-caches.ts').then(({ forgetErased }) => forgetErased(session), console.warn);
     if (session !== undefined && view?.lock?.isMoving === false)
       this.news = newsOf(session, view.lock, this.news);
+    this.#line = session && view?.lock && this.#notice(session, view.lock);
+    setUrgency(this, this.#line?.urgency);
+    this.#expiry.show(this.#line?.expires === true ? this.news?.lock : undefined);
   }
 
   /** The most pressing thing only. */
-  #notice(session: SpaceSession, state: LockState): TemplateResult | typeof nothing {
+  #notice(session: SpaceSession, state: LockState): Line | undefined {
     const { leftOut, leftBehind, offer, lock, role } = state;
-    const { news } = this;
     // Otherwise it takes a blink, and a line that comes and goes would move the page.
-    if (state.isMoving) return this.view?.status.keeping.type === 'not-kept' ? line(words.moving) : nothing;
+    if (state.isMoving) return this.view?.status.keeping.type === 'not-kept' ? line(words.moving) : undefined;
     if (state.isInvited) return line(words.invited);
     if (offer !== undefined) return this.#offer(session, offer);
-    if (this.waiting) return nothing;
+    if (this.waiting) return undefined;
     if (leftBehind?.acceptedBy !== undefined)
       return this.#leftBehind(session, leftBehind, leftBehind.acceptedBy);
     if (leftOut !== undefined && role === 'writer' && session.group.isRestored && session.met().size === 0)
       return line(
         words.copy,
-        this.#button(words.goOnCopy, () => void this.#ask({ type: 'renew' })),
+        this.#button(words.goOnCopy, () => void this.#ask({ type: 'renew' }), 'primary'),
       );
     if (leftOut !== undefined) {
       const says = role === 'reader' ? words.readerLeftOut : words.leftOut;
       return line(says(nameOf(leftOut.name), leftOut.wallMs));
     }
+    const change = this.#change(session, state);
+    const isErasing = lock?.erasure?.unmoved.includes(session.deviceId) === true;
+    // Until the mailbox has the lock, a removed member reads on.
+    if (change?.urgency === 'urgent' && this.view?.mailbox?.isLockPending === true && !isErasing)
+      return change;
     const closedKey = `peerloom-offer-${session.spaceId}`;
     if (leftBehind !== undefined && leftBehind.wallMs !== (this.closedMs ?? Number(keptChoice(closedKey)))) {
       const close = (): void => keepChoice(closedKey, String((this.closedMs = leftBehind.wallMs)));
@@ -106,15 +124,27 @@ export class WsLocks extends LitElement {
     if (role === 'entering' && lock !== undefined && session.group.isRestored)
       return line(
         words.restored,
-        this.#button(words.goOnRestored, () => void this.#ask({ type: 'renew' })),
+        this.#button(words.goOnRestored, () => void this.#ask({ type: 'renew' }), 'primary'),
       );
-    if (role === 'entering') return this.hasLasted ? line(words.entering) : nothing;
-    if (lock?.erasure?.unmoved.includes(session.deviceId) === true) return line(all.erase.behind);
-    const question =
-      this.#declined(session, state) ?? this.#reported(session, state) ?? this.#noRoom(session);
-    if (question !== undefined) return question;
-    if (lock === undefined || news === undefined || news.isRead)
-      return this.#nowAdmin(session, state) ?? nothing;
+    if (role === 'entering') return this.hasLasted ? line(words.entering) : undefined;
+    if (isErasing) return line(all.erase.behind);
+    return (
+      this.#reported(session, state) ??
+      this.#noRoom(session) ??
+      this.#declined(session, state) ??
+      change ??
+      this.#nowAdmin(session, state)
+    );
+  }
+
+  #markRead(): void {
+    if (this.session && this.news) this.news = keepNews(this.session, { ...this.news, isRead: true });
+  }
+
+  /** The latest change of access, until it is closed. */
+  #change(session: SpaceSession, { lock }: LockState): Line | undefined {
+    const { news } = this;
+    if (lock === undefined || news === undefined || news.isRead) return undefined;
     const who = lock.deviceId === session.deviceId ? undefined : nameOf(lock.name);
     const went = news.went.filter(id => !lock.devices.some(({ deviceId }) => deviceId === id));
     const isOffer = lock.offeredMs === lock.wallMs && went.length > 0;
@@ -133,7 +163,7 @@ export class WsLocks extends LitElement {
         !lock.keepsLink &&
         (lock.offeredMs === undefined ? words.leftovers : words.leftoversOpen),
     ];
-    return line(
+    const said = line(
       isErasure
         ? all.erase.done(who)
         : lock.keepsLink
@@ -144,9 +174,13 @@ export class WsLocks extends LitElement {
               isLockHandedOver,
               isLockPending === true ? undefined : stillOpen,
             ),
-      this.#button(all.close, () => (this.news = keepNews(session, { ...news, isRead: true }))),
+      this.#button(all.close, () => this.#markRead()),
       notes.filter(Boolean).join(' ') || undefined,
     );
+    if (lock.keepsLink && !isErasure) return { ...said, urgency: 'news', expires: who === undefined };
+    const isDelivered =
+      isLockHandedOver && (who !== undefined || lock.devices.every(({ hasLock }) => hasLock));
+    return isDelivered ? { ...said, urgency: 'news' } : said;
   }
 
   /** A button that hides a notice for good. Undefined once it was pressed. */
@@ -161,7 +195,7 @@ export class WsLocks extends LitElement {
       : this.#button(all.close, close);
   }
 
-  #declined(session: SpaceSession, { declined }: LockState): TemplateResult | undefined {
+  #declined(session: SpaceSession, { declined }: LockState): Line | undefined {
     const close = declined && this.#closer(session, 'declined', String(declined.wallMs));
     if (declined?.isByAdmin !== true || close === undefined) return undefined;
     const name = nameOf(declined.name);
@@ -177,7 +211,7 @@ export class WsLocks extends LitElement {
     );
   }
 
-  #reported(session: SpaceSession, state: LockState): TemplateResult | undefined {
+  #reported(session: SpaceSession, state: LockState): Line | undefined {
     const report = state.reportedLost?.find(({ deviceId }) => deviceId !== session.deviceId);
     const parts = session.runtime?.locks.loaded;
     if (report === undefined || parts === undefined || !isAdmin(session, state)) return undefined;
@@ -196,7 +230,7 @@ export class WsLocks extends LitElement {
     );
   }
 
-  #noRoom({ mailbox }: SpaceSession): TemplateResult | undefined {
+  #noRoom({ mailbox }: SpaceSession): Line | undefined {
     const { keepsEarlier = false, failure, filesLeftOut = [] } = this.view?.mailbox ?? {};
     const lacksRoom =
       failure?.endsWith('-full') === true || filesLeftOut.some(({ reason }) => reason === 'no-room');
@@ -212,7 +246,7 @@ export class WsLocks extends LitElement {
   #nowAdmin(
     session: SpaceSession,
     { isFounder, admins = [], founder, leftOut }: LockState,
-  ): TemplateResult | undefined {
+  ): Line | undefined {
     if (
       isFounder ||
       leftOut !== undefined ||
@@ -221,10 +255,10 @@ export class WsLocks extends LitElement {
     )
       return undefined;
     const close = this.#closer(session, 'admin', '');
-    return close && line(words.nowAdmin, close);
+    return close && { ...line(words.nowAdmin, close), urgency: 'news' };
   }
 
-  #leftBehind(session: SpaceSession, { name, wallMs }: LeftBehind, acceptedBy: DeviceId): TemplateResult {
+  #leftBehind(session: SpaceSession, { name, wallMs }: LeftBehind, acceptedBy: DeviceId): Line {
     const [other = ''] = namesOf(session, [acceptedBy]);
     const separately = (): void => void session.locks().then(locks => locks.goOnSeparately());
     return line(
@@ -237,7 +271,7 @@ export class WsLocks extends LitElement {
   #offer(
     session: SpaceSession,
     { name, devices, deviceId: signer, kind, lost = [], isByAdmin }: Offer,
-  ): TemplateResult {
+  ): Line {
     const who = nameOf(name);
     const answer = (goesAlong: boolean) => () => void session.locks().then(locks => locks.answer(goesAlong));
     const says = words.offer(who, devices.length);
@@ -278,22 +312,22 @@ export class WsLocks extends LitElement {
   }
 
   override render(): TemplateResult {
-    const { session, view } = this;
-    return html`<div aria-live="polite">${session && view?.lock && this.#notice(session, view.lock)}</div>
-      ${session?.isReader === true ? html`<ws-unshared .session=${session}></ws-unshared>` : nothing}
-      <ws-new-lock .session=${session}></ws-new-lock>`;
+    return html`<div aria-live="polite">${this.#line?.content}</div>
+      <ws-new-lock .session=${this.session}></ws-new-lock>`;
   }
 }
 
-const line = ([strong, rest]: Pair, buttons?: TemplateResult, caution?: string): TemplateResult =>
-  html`<section aria-label=${words.label}>
+const line = ([strong, rest]: Pair, buttons?: TemplateResult, caution?: string): Line => ({
+  urgency: 'urgent',
+  content: html`<section aria-label=${words.label}>
     ${lockIcon}
     <div class="says">
       <p><b>${strong}</b> ${rest}</p>
       ${caution === undefined ? nothing : html`<p class="caution">${caution}</p>`}
     </div>
     ${buttons === undefined ? nothing : html`<div class="buttons">${buttons}</div>`}
-  </section>`;
+  </section>`,
+});
 
 declare global {
   interface HTMLElementTagNameMap {

@@ -9,6 +9,7 @@ import type { SpaceSession, UnsharedWords } from '../session/space-session.ts';
 import { eyeIcon } from './icons.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-locks.styles.ts';
+import { setUrgency } from '../status/urgency.ts';
 
 const words = all.unshared;
 const excerptLength = 80;
@@ -44,6 +45,7 @@ export class WsUnshared extends LitElement {
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('session'))
       this.session?.unsharedWords().then(documents => (this.documents = documents), console.error);
+    setUrgency(this, this.documents.length > 0 ? 'urgent' : undefined);
   }
 
   #export(): void {

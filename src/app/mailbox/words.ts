@@ -9,7 +9,7 @@ export const words = {
   label: 'Use a mailbox',
   question: 'Keep this space available while you’re away?',
   byDefault:
-    'With a mailbox, guests can open the link at any time. It’s switched on when you copy the link or close this, unless you choose No.',
+    'With a mailbox, people can open the link at any time. It’s switched on when you copy the link or close this, unless you choose No.',
   yes: 'Yes',
   no: 'No',
   host: 'The server keeps your changes, encrypted, until the others pick them up. Its host sees addresses, times and sizes, but no words or names.',

@@ -102,38 +102,41 @@ export class WsDelivery extends LitElement {
           : status.isOn
             ? icons.keeping
             : icons.alone;
+    const canChoose = !view.isReader && (status.isOn || status.isOffered === true);
+    // The default answer removes the limit, so the question takes the place of that caveat.
+    const asks = canChoose && mailbox.isUndecided;
     return html`<div class="state" role="status">
-        <span class=${tone}>${icon}</span>
-        <p><b>${strong}</b> ${rest} ${status.isLockRefused ? words.lockRefused : ''}</p>
+        ${
+          asks
+            ? html`<p><b id="question">${words.question}</b> ${words.byDefault}</p>`
+            : html`<span class=${tone}>${icon}</span>
+                <p><b>${strong}</b> ${rest} ${status.isLockRefused ? words.lockRefused : ''}</p>`
+        }
       </div>
-      ${view.isReader || !(status.isOn || status.isOffered === true) ? nothing : this.#switch(mailbox)}`;
+      ${asks ? this.#answers(mailbox) : nothing} ${canChoose ? this.#switch(mailbox) : nothing}`;
   }
 
-  #switch(mailbox: MailboxSession): TemplateResult {
+  #answers(mailbox: MailboxSession): TemplateResult {
     const decline = (): void => {
       mailbox.decline();
       this.requestUpdate();
     };
-    return html`${
-        mailbox.isUndecided
-          ? html`<p><b id="question">${words.question}</b> ${words.byDefault}</p>
-              <div class="answers" role="group" aria-labelledby="question">
-                <button type="button" class="button primary" @click=${() => this.takeDefault()}>
-                  ${words.yes}
-                </button>
-                <button type="button" class="button" @click=${decline}>${words.no}</button>
-              </div>`
-          : nothing
-      }
-      <div class="switch">
-        <ws-switch
-          labelled
-          label=${words.label}
-          .checked=${live(mailbox.status.isOn)}
-          @change=${(event: Event) => mailbox.setOn((event.currentTarget as WsSwitch).checked)}
-        ></ws-switch>
-        <p>${words.host}</p>
-      </div>`;
+    return html`<div class="answers" role="group" aria-labelledby="question">
+      <button type="button" class="button primary" @click=${() => this.takeDefault()}>${words.yes}</button>
+      <button type="button" class="button" @click=${decline}>${words.no}</button>
+    </div>`;
+  }
+
+  #switch(mailbox: MailboxSession): TemplateResult {
+    return html`<div class="switch">
+      <ws-switch
+        labelled
+        label=${words.label}
+        .checked=${live(mailbox.status.isOn)}
+        @change=${(event: Event) => mailbox.setOn((event.currentTarget as WsSwitch).checked)}
+      ></ws-switch>
+      <p>${words.host}</p>
+    </div>`;
   }
 }
 

@@ -18,6 +18,11 @@ export const styles = css`
     font-size: 14px;
     line-height: 20px;
   }
+  .line[raised] {
+    top: 8px;
+    bottom: auto;
+    z-index: 2;
+  }
   b {
     font-weight: 600;
     font-variant-numeric: tabular-nums;
@@ -88,9 +93,7 @@ export const styles = css`
     text-wrap: pretty;
   }
   figure {
-    margin: 16px 0 0;
-    padding-bottom: 8px;
-    border-bottom: 1px solid var(--line);
+    margin: 32px 0 0;
   }
   figure svg {
     width: 100%;

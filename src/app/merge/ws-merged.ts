@@ -49,6 +49,8 @@ import { markConflicts } from './conflict-marks.ts';
 import { openConflicts, resolveConflict, type Conflict } from './conflicts.ts';
 import { takeBack } from '../tables/undo.ts';
 import { withoutBlockMarks } from './formatted.ts';
+import { keepOffTypedLine } from '../../ui/typing.ts';
+import { ExpiryController } from '../status/expiry-controller.ts';
 
 /** The editor of a page that was just opened appears a moment after the page. */
 const editorAfterMs = 300;
@@ -75,6 +77,10 @@ export class WsMerged extends LitElement {
   /** Its editor, if the document is a page. */
   @property({ attribute: false }) editor: () => EditorView | undefined = () => undefined;
   @property({ attribute: false }) documents: Pick<DocumentsView, 'documents' | 'removed'> | undefined;
+  /** Another message is shown where the line would be. */
+  @property({ type: Boolean }) waits = false;
+  /** The merge whose good news has been shown long enough. */
+  @state() private expired: Merge | undefined;
   @state() private open = false;
   @state() private dismissed: Merge | undefined;
   @state() private pages: readonly Page[] = [];
@@ -94,9 +100,11 @@ export class WsMerged extends LitElement {
   #reviewed: Merge | undefined;
   #timer: number | undefined;
   #end: (() => void) | undefined;
+  readonly #expiry = new ExpiryController(this, () => (this.expired = this.merge));
 
   constructor() {
     super();
+    keepOffTypedLine(this, () => this.renderRoot.querySelector('.line'));
     this.addController({
       hostConnected: () => this.#listen(),
       hostDisconnected: () => {
@@ -230,6 +238,10 @@ export class WsMerged extends LitElement {
       showMerge(view, fresh ? this.#tints() : [], this.#both(), key => void this.#show(true, key));
   }
 
+  show(): void {
+    void this.#show(true);
+  }
+
   async #show(open: boolean, key?: string): Promise<void> {
     this.open = open;
     if (open) this.#reviewed = this.merge;
@@ -281,7 +293,17 @@ export class WsMerged extends LitElement {
 
   /** One line at a time is said at the foot of a page (ws-space.styles.ts). */
   protected override updated(): void {
-    this.toggleAttribute('says', !this.open && this.#line() !== '');
+    const says = !this.open && this.#line() !== '';
+    this.toggleAttribute('says', says);
+    this.#expiry.show(says ? this.merge : undefined);
+    tell(this, 'review-set-aside', !this.open && !says && (this.#isMergeUnseen || this.#hasUnseenEntries));
+  }
+
+  get #isMergeUnseen(): boolean {
+    return ![undefined, this.dismissed, this.#reviewed].includes(this.merge);
+  }
+  get #hasUnseenEntries(): boolean {
+    return this.#undecided.some(({ key }) => !this.#dismissedEntries.has(key));
   }
 
   #dismiss(): void {
@@ -297,10 +319,10 @@ export class WsMerged extends LitElement {
   #line(): string {
     const { merge, session } = this;
     const [first] = this.#entries;
-    const isTold = merge === this.dismissed || merge === this.#reviewed;
+    if (this.waits) return '';
+    const isTold = !this.#isMergeUnseen || merge === this.expired;
     const back = merge === undefined || isTold ? '' : words.back(this.#others(merge));
-    if (session === undefined || this.#undecided.every(({ key }) => this.#dismissedEntries.has(key)))
-      return back;
+    if (session === undefined || !this.#hasUnseenEntries) return back;
     const isOneNotice = first?.type === 'notice' && this.#undecided.length === 1;
     return `${back} ${isOneNotice ? sentenceOf(session, first) : words.open(this.#undecided.length)}`.trim();
   }
@@ -353,13 +375,13 @@ export class WsMerged extends LitElement {
           </div>
           <button type="button" class="button" @click=${close}>${words.close}</button>
         </header>
-        ${merge && session && lanes(merge, session.profile())} ${this.#list(merge !== undefined)}
-        ${this.#pagesWritten.map(page => this.#page(page))}
+        ${this.#list(merge !== undefined)} ${this.#pagesWritten.map(page => this.#page(page))}
         ${
           merge === undefined || merge.others === 0 || this.#undecided.length > 0
             ? nothing
             : html`<p class="sum">${words.elsewhere(merge.others)}</p>`
         }
+        ${merge && session && lanes(merge, session.profile())}
       </div>
     </section>`;
   }

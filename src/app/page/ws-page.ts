@@ -144,7 +144,7 @@ export class WsPage extends LitElement {
         this.editor = 'none';
         return;
       }
-      const { openEditor, preview, intake, ImageShelf } = await load.editor();
+      const { openEditor, preview, intake, titleLine, ImageShelf } = await load.editor();
       if (opening !== this.#opening) return;
       const { session } = this;
       this.#shelf = session && new ImageShelf(session);
@@ -156,7 +156,7 @@ export class WsPage extends LitElement {
         values,
         onComment: commenting => tell(this, 'comment-opened', commenting),
         extensions: this.#shelf === undefined ? [] : intake({ shelf: this.#shelf, say }),
-        preview,
+        preview: [preview, titleLine],
         onPlain: reason =>
           say(
             reason === 'long'

@@ -39,7 +39,9 @@ export const styles = css`
     font-weight: 600;
     scroll-margin-top: 8px;
   }
-  h1 {
+  h1,
+  article > :first-child > .title-line {
+    font-weight: 600;
     font-size: 32px;
     line-height: 40px;
     letter-spacing: -0.012em;
@@ -225,7 +227,8 @@ export const styles = css`
     margin-inline-start: 8px;
   }
   @media (max-width: 699px) {
-    h1 {
+    h1,
+    article > :first-child > .title-line {
       font-size: 27px;
       line-height: 34px;
     }

@@ -22,6 +22,7 @@ import { writtenBy } from './written-by.ts';
 import { styles } from './ws-reading.styles.ts';
 import { placeOfThread } from '../comments/thread-place.ts';
 import { withVersions, type VersionedText } from '../merge/with-versions.ts';
+import { markTitleLine } from './title-line.ts';
 
 /** A pause in what others write. */
 const pauseMs = 1000;
@@ -70,6 +71,7 @@ export class WsReading extends LitElement {
     this.#read();
   }
   protected override updated(changed: PropertyValues<this>): void {
+    if (this.blocks[0]?.from === 0) markTitleLine(this.blocks[0].element);
     if (!changed.has('page')) return;
     const block = this.#blockAt(this.from);
     if (block !== this.blocks[0]) block?.element.scrollIntoView();

@@ -5,8 +5,10 @@ import type { Profile } from '../../replica/peers/profile.ts';
 const madeUp =
   /^(?:Amber|Birch|Cedar|Clover|Coral|Fern|Hazel|Heron|Iris|Juniper|Lark|Linden) (?:Brook|Cove|Dale|Field|Harbour|Hill|Lane|Meadow|Pier|Ridge|Shore|Wood)$/;
 
+export const isNumberedName = (name: string): boolean => /^Guest \d{3}$/.test(name);
+
 /** Nobody has chosen it, so the app asks for a name. */
-export const isDrawnName = (name: string): boolean => /^Guest \d{3}$/.test(name) || madeUp.test(name);
+export const isDrawnName = (name: string): boolean => isNumberedName(name) || madeUp.test(name);
 
 export function firstProfile(): Profile {
   const [number = 0, hue = 0] = crypto.getRandomValues(new Uint16Array(2));

@@ -1,7 +1,8 @@
-/** The field for one's own name. */
+/** The field for one's own name. It is empty until they choose one: nobody is a "Guest 905" to themselves. */
 import { nameLengthMax } from '../../base/limits.ts';
 import { field } from '../../ui/field.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { firstProfile, isNumberedName } from './first-profile.ts';
 
 /** `label`: undefined if a `<label>` is around it. */
 export function nameField(
@@ -12,9 +13,21 @@ export function nameField(
   return field(
     {
       id: 'own-name',
-      read: () => session?.profile().name ?? '',
-      write: name => session?.setProfile({ ...session.profile(), name: name.trim() }),
+      read: () => {
+        const name = session?.profile().name ?? '';
+        return isNumberedName(name) ? '' : name;
+      },
+      // Cancelling the first name writes the empty text back.
+      write: name => session?.setProfile({ ...session.profile(), name: name.trim() || firstProfile().name }),
     },
-    { className, label, lengthMax: nameLengthMax, isName: true, isRequired: true, isCancellable: true },
+    {
+      className,
+      label,
+      placeholder: 'Your name',
+      lengthMax: nameLengthMax,
+      isName: true,
+      isRequired: true,
+      isCancellable: true,
+    },
   );
 }

@@ -101,11 +101,18 @@ function noticeOf(person: Person, runtime: SpaceRuntime): Notice | undefined {
     lossStateOf(runtime, undefined, lost) === 'in' &&
     runtime.locks.state.offer === undefined
   )
-    return { ...words.stillIn, title: words.stillIn.title(nameOf(inside)), answered: report };
+    return {
+      ...words.stillIn,
+      urgency: 'urgent',
+      title: words.stillIn.title(nameOf(inside)),
+      answered: report,
+    };
   if (current === undefined || person.withheld.length === 0) return undefined;
   const { title, about } = words.newCode;
   return {
     ...words.newCode,
+    // A thief may have made it.
+    urgency: 'urgent',
     title: title(nameOf(current.by)),
     about: about(fingerprintOf(current.key)),
     answered: isYes => (isYes ? person.confirmCode() : report()),

@@ -25,7 +25,14 @@ export const words = {
     ],
     safe: ['You would get this space back.', 'Attached files say for themselves whether they’re safe.'],
   },
+  next: {
+    title: 'Next step:',
+    mailbox: 'keep an encrypted copy on the server, which can’t read it.',
+    code: 'print a code that brings your spaces back on a new device.',
+    add: 'put this space on a second device of yours.',
+  },
   facts: {
+    title: 'Where this space is kept',
     thisDevice: 'This device',
     devices: 'Other devices',
     copies: (all: number, current: number): string =>
@@ -59,13 +66,13 @@ export const words = {
   newCode: {
     title: (device: string): string => `A recovery code was made on your ${device}.`,
     about: (fingerprint: string): string =>
-      `Does your printout say ${fingerprint}? Then it can cover all spaces on this device too.`,
+      `Was that you? Check that the line “Fingerprint” on your printout says ${fingerprint.replaceAll(' ', '\u00a0')}. If so, the code can bring back this device’s spaces too.`,
     no: 'That wasn’t me',
     yes: 'Yes, use it',
   },
   stillIn: {
     title: (device: string): string => `Your lost ${device} is still in this space.`,
-    about: 'Whoever has it can read what is written here.',
+    about: 'Until you remove it, whoever has it can read and change everything here.',
     yes: 'Remove it…',
   },
   inUse: {
@@ -92,7 +99,7 @@ export const words = {
         : `Your ${label}, in ${listOf(seen.map(({ name }) => `“${name}”`))}. Added ${dayOf(Math.min(...seen.map(one => one.firstMs)))}, last used ${whenOf(Math.max(...seen.map(one => one.lastMs)), Date.now())}`,
     check: {
       title: 'Do you recognize these?',
-      text: 'Someone who has your device could have added them. What isn’t ticked is removed too.',
+      text: 'Whoever has your lost device could have added them. Only what you choose here stays.',
       no: 'Cancel',
       yes: 'Continue',
     },
@@ -100,8 +107,8 @@ export const words = {
     guests: 'People who joined lately. Untick any you don’t know.',
     guest: (name: string | undefined, space: string, wallMs: number): string =>
       `${name ?? 'Someone'} joined “${space}” ${whenOf(wallMs, Date.now())}`,
-    whichCode: 'Which fingerprint is printed with your recovery code? Other codes stop working.',
-    noCode: 'None of these, or I can’t check',
+    whichCode: 'Look at the printout of your recovery code. What does its line “Fingerprint” say?',
+    noCode: 'None of these, or I can’t check. I’ll need a new code.',
     progress:
       'Keep this open while a space says “Not yet”. To see this list later, choose “I lost a device” again.',
     replace: 'If the device may be stolen, also replace your recovery code afterwards.',
@@ -198,15 +205,15 @@ export const words = {
       'Your spaces appear here as they’re found. If one is missing, keep this open while a member opens it.',
     nothing: {
       answered:
-        'The server has nothing for this code. It deletes a mailbox that no member has opened for a long time, usually 60 days. Keep this open while a member opens the space, or start again with a backup file. If you made a newer code, use that.',
+        'Nothing found yet. If you made a newer code, use that. Otherwise leave this open and ask a member to open the space, or start again and add a backup file. The server deletes its copy when nobody opens a space for a long time, usually 60 days.',
       unreachable:
-        'The server’s mailboxes don’t answer. This keeps trying while it’s open, and also finds members who are online.',
+        'The server doesn’t answer, which doesn’t mean that anything is lost. Check your connection and leave this open: it keeps trying, and also looks for members who are online.',
       'not-offered':
-        'This server has no mailboxes. Keep this open while a member opens the space, or start again with a backup file.',
+        'Nothing found yet: this server keeps no copies of spaces. Leave this open and ask a member to open the space, or start again and add a backup file.',
     },
     newRoot: (who: string, space: string, wallMs: number) => ({
-      title: `Go along with ${who} in “${space}”?`,
-      text: `${who} took over who has access on ${dateOf(wallMs)}, which your earlier device never saw. Anyone who was once a member can claim this, under any name, so check with ${who} first.`,
+      title: `Is ${who} now in charge of “${space}”?`,
+      text: `Someone called ${who} took over as its admin on ${dateOf(wallMs)}. Any former member could claim that under any name, so ask ${who} first. If you go along, that person gets what you write there. If you’re not sure, choose No, and enter your code again later.`,
       no: 'No',
       yes: 'Go along',
     }),
@@ -242,11 +249,16 @@ export const words = {
         'and keep what they write while away. All links end, so readers and guests who aren’t in People yet need a new one.',
       ],
       [
-        'Out of reach:',
-        'backups, vaults, exports, readers’ copies and removed devices, and bytes that a browser’s profile or a disk has freed but not yet overwritten. Absent members keep their copy and their part of the mailbox until they return, and whatever they retype, rename or copy meanwhile. If it was a password, change it too.',
+        'Not erased:',
+        'backups, vaults, exports, readers’ copies, removed devices, and traces that an expert could recover from a disk or a browser’s files.',
       ],
+      [
+        'Members who are away',
+        'keep the history, also in the mailbox, until they return. What they retype, rename or copy meanwhile stays.',
+      ],
+      ['If it was a password,', 'change it too.'],
     ],
-    busy: 'Erasing history…',
+    busy: 'Erasing history… Keep this open. The page reloads when it’s done.',
     refused: {
       'not-admin': 'Only an admin can erase history. People shows who that is.',
       'unknown-kind':

@@ -6,8 +6,10 @@ import { lockIcon } from '../locks/icons.ts';
 import { styles } from '../locks/ws-locks.styles.ts';
 import { settingsHref } from '../session/route.ts';
 import { words } from './words.ts';
+import { setUrgency, type Urgency } from '../status/urgency.ts';
 
 export interface Notice {
+  readonly urgency: Urgency;
   readonly title: string;
   readonly about: string;
   readonly no?: string;
@@ -20,6 +22,10 @@ class WsCodeOffer extends LitElement {
   static override styles = [base, styles];
 
   @property({ attribute: false }) notice: Notice | undefined;
+
+  protected override willUpdate(): void {
+    setUrgency(this, this.notice?.urgency);
+  }
 
   override render(): TemplateResult | undefined {
     const { notice } = this;
@@ -52,6 +58,7 @@ export function noticeBeside(beside: Element): (notice: Notice | undefined) => v
 export function offerCode(beside: Element, answered: () => void): void {
   noticeBeside(beside)({
     ...words.offer,
+    urgency: 'tip',
     answered: isYes => {
       answered();
       if (isYes) location.hash = settingsHref;

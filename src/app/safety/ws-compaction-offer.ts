@@ -7,6 +7,7 @@ import { base } from '../../ui/base.styles.ts';
 import { styles } from '../locks/ws-locks.styles.ts';
 import type { StorageSession } from '../session/storage-session.ts';
 import { storageWords as words } from '../settings/words.ts';
+import { setUrgency } from '../status/urgency.ts';
 
 @customElement('ws-compaction-offer')
 class WsCompactionOffer extends LitElement {
@@ -15,6 +16,10 @@ class WsCompactionOffer extends LitElement {
   storage: StorageSession | undefined;
   answered = (): void => undefined;
   @state() private failure = '';
+
+  protected override willUpdate(): void {
+    setUrgency(this, 'tip');
+  }
 
   async #answer(isYes: boolean): Promise<void> {
     try {

@@ -68,7 +68,7 @@ export class WsErase extends LitElement {
       <div class="actions">
         <button type="button" class="button" aria-disabled=${isBusy} @click=${erase}>${words.open}</button>
       </div>
-      ${isBusy ? html`<progress aria-label=${words.open} value=${this.progress}></progress>` : ''}
+      ${isBusy ? html`<progress aria-label=${words.busy} value=${this.progress}></progress>` : ''}
       <p class="said" role="status">${this.said}</p>`;
   }
 }

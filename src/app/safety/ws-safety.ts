@@ -1,6 +1,7 @@
 /** "What if I lose this device?": where the space is now, the one best next step, and the tasks' dialog. */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
+import { repeat } from 'lit/directives/repeat.js';
 import { errorMessage } from '../../base/errors.ts';
 import type { SpaceId } from '../../base/ids.ts';
 import { ownKind } from '../../space/locks/device-kind.ts';
@@ -46,6 +47,15 @@ const styles = css`
   dd {
     margin: 0;
     color: var(--ink-2);
+  }
+  /* The recommended step has a row of its own, above the others. */
+  .actions .break {
+    flex-basis: 100%;
+  }
+  summary {
+    padding: 11px 0;
+    color: var(--ink-2);
+    cursor: pointer;
   }
   dialog p + p {
     margin-top: 8px;
@@ -204,18 +214,23 @@ export class WsSafety extends LitElement {
           ? 'safe'
           : 'lockedOut';
     const canUseMailbox = !hasMailbox && mailbox?.isOffered === true && !session.isReader;
-    const next = {
-      lost: canUseMailbox ? 'mailbox' : 'add',
-      recent: 'mailbox',
-      lockedOut: key === undefined ? 'code' : 'add',
-      safe: 'code',
-    }[verdict];
+    const next = nextStep(verdict, canUseMailbox, key !== undefined);
     const stateOf = (exists: boolean, isCurrent: boolean): string =>
       !exists ? facts.none : isCurrent ? facts.current : facts.behind;
-    const button = (name: keyof typeof actions, run: () => unknown): TemplateResult =>
-      html`<button type="button" class="button ${name === next ? 'primary' : ''}" @click=${run}>
-        ${actions[name]}
-      </button>`;
+    const steps = {
+      mailbox: () => session.mailbox?.setOn(true),
+      code: () => this.#run(makeCode),
+      add: () => this.#run(addAnotherDevice),
+      bring: () => this.#run(bringSpaces),
+      lost: () => this.#run(reportLostDevice),
+    };
+    const offered = (['mailbox', 'code', 'add', 'bring', 'lost'] as const)
+      .filter(name => name !== 'mailbox' || canUseMailbox)
+      .toSorted((a, b) => Number(b === next) - Number(a === next));
+    const button = (name: keyof typeof steps): TemplateResult =>
+      html`<button type="button" class="button ${name === next ? 'primary' : ''}" @click=${steps[name]}>
+          ${actions[name === 'code' && key !== undefined ? 'replace' : name]}</button
+        >${name === next ? html`<span class="break"></span>` : nothing}`;
     const rows = [
       [facts.thisDevice, deviceLabel(runtime && ownKind(runtime.platform), session.deviceId)],
       [facts.devices, facts.copies(devices.length, current.length)],
@@ -229,24 +244,20 @@ export class WsSafety extends LitElement {
         ),
       ],
       [facts.vault, stateOf(hasVault, isInVault)],
-      [facts.code, key && runtime ? coverageOf({ runtime, mailbox: session.mailbox }, key) : facts.none],
-      ...(key === undefined ? [] : [[facts.fingerprint, fingerprintOf(key)]]),
     ];
+    const code = key &&
+      runtime && [
+        [facts.code, coverageOf({ runtime, mailbox: session.mailbox }, key)],
+        [facts.fingerprint, fingerprintOf(key)],
+      ];
     const [strong, rest] = words.verdict[verdict];
     return html`<p><b class=${verdict === 'safe' ? 'safe' : 'waiting'}>${strong}</b> ${rest}</p>
-      <dl>
-        ${rows.map(
-          ([name, value]) =>
-            html`<dt>${name}</dt>
-              <dd>${value}</dd>`,
-        )}
-      </dl>
-      <div class="actions">
-        ${canUseMailbox ? button('mailbox', () => session.mailbox?.setOn(true)) : nothing}
-        ${button(key === undefined ? 'code' : 'replace', () => this.#run(makeCode))}
-        ${button('add', () => this.#run(addAnotherDevice))} ${button('bring', () => this.#run(bringSpaces))}
-        ${button('lost', () => this.#run(reportLostDevice))}
-      </div>
+      ${code && factList(code)} ${next && html`<p><b>${words.next.title}</b> ${words.next[next]}</p>`}
+      <div class="actions">${repeat(offered, name => name, button)}</div>
+      <details>
+        <summary>${facts.title}</summary>
+        ${factList(rows)}
+      </details>
       ${this.#dialog()}`;
   }
 
@@ -272,6 +283,27 @@ export class WsSafety extends LitElement {
     </dialog>`;
   }
 }
+
+/** First a copy elsewhere, then a way back to it. */
+function nextStep(
+  verdict: keyof typeof words.verdict,
+  canUseMailbox: boolean,
+  hasCode: boolean,
+): 'mailbox' | 'code' | 'add' | undefined {
+  if (verdict === 'lost') return canUseMailbox ? 'mailbox' : 'add';
+  if (verdict === 'recent' && canUseMailbox) return 'mailbox';
+  if (!hasCode) return 'code';
+  return verdict === 'lockedOut' ? 'add' : undefined;
+}
+
+const factList = (rows: readonly (readonly string[])[]): TemplateResult =>
+  html`<dl>
+    ${rows.map(
+      ([name, value]) =>
+        html`<dt>${name}</dt>
+          <dd>${value}</dd>`,
+    )}
+  </dl>`;
 
 declare global {
   interface HTMLElementTagNameMap {

@@ -71,7 +71,7 @@ export const storageWords = {
   compactNow: 'Compact',
   compacted: 'Compacted. The other devices follow when they next sync.',
   backUp: 'Back up this space',
-  writing: 'Writing the file',
+  writing: 'Writing the file… Keep this open.',
   restore: 'Restore from a file',
   savedAs: (name: string, bytes: number): string => `Saved as ${name}, ${bytesOf(bytes)}.`,
   savedIncomplete: (name: string, missing: number): string =>

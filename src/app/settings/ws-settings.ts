@@ -1,6 +1,6 @@
 /**
  * Settings: one's name and colour, the theme, storage and backup. What few people look for is folded
- * away: the network, the keys, and what this app is and is not.
+ * away: the network, the vault, the keys, and what this app is and is not.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -153,10 +153,6 @@ export class WsSettings extends LitElement {
           <h4 id="backup">${words.backup}</h4>
           <ws-storage .session=${session}></ws-storage>
         </section>
-        <section aria-labelledby="vault">
-          <h4 id="vault">${words.vault}</h4>
-          <ws-vault .session=${session}></ws-vault>
-        </section>
       </section>
       <section aria-labelledby="history">
         <h3 id="history">${words.history}</h3>
@@ -167,7 +163,12 @@ export class WsSettings extends LitElement {
         @toggle=${(event: Event) => (this.isOpen = (event.currentTarget as HTMLDetailsElement).open)}
       >
         <summary>${words.advanced}</summary>
-        ${this.#network(view)} ${this.#keys()}
+        ${this.#network(view)}
+        <section aria-labelledby="vault">
+          <h3 id="vault">${words.vault}</h3>
+          <ws-vault .session=${session}></ws-vault>
+        </section>
+        ${this.#keys()}
         <section aria-labelledby="about">
           <h3 id="about">${words.about}</h3>
           <p>${words.aboutApp}</p>

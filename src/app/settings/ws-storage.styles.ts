@@ -26,7 +26,7 @@ export const styles = css`
   }
   progress {
     width: 100%;
-    accent-color: currentColor;
+    accent-color: var(--thread);
   }
   meter {
     display: block;

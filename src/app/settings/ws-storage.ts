@@ -224,7 +224,7 @@ export class WsStorage extends LitElement {
         </label>
       </div>
       ${this.progress === undefined ? nothing : html`<progress aria-label=${words.writing} value=${this.progress}></progress>`}
-      <p class="said" role="status">${this.said}</p>
+      <p class="said" role="status">${this.progress === undefined ? this.said : words.writing}</p>
       ${this.#linkOf(session)}
       <p class="quiet">${words.aboutBackup}</p>
       ${this.#carried(session)} ${this.#compaction(session)}

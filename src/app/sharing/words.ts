@@ -21,10 +21,10 @@ export const words = {
   ],
   qr: 'Invitation link, as a QR code',
   scan: 'Scan it with a phone’s camera.',
-  leadsTo: (title: string): string =>
-    `Open “${title}” first. The link still gives access to the whole space.`,
+  leadsTo: (title: string): string => `Open “${title}” first`,
+  otherDevices: 'Works on this computer. Inviting other devices?',
   localOnly:
-    'This link only works on this computer, because Peerloom runs here as “localhost”. To invite other devices, open Peerloom at an address they can reach and share from there.',
+    'A “localhost” link only works on this computer. To invite other devices, open Peerloom at an address they can reach and share from there.',
   yourName: 'What should others call you?',
   trouble: 'Trouble connecting?',
   compare: 'Not sure it’s the right space? Both of you should see these words here:',

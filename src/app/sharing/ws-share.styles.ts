@@ -85,9 +85,11 @@ export const styles = css`
     font-size: 14px;
     line-height: 20px;
   }
-  .note .icon {
-    margin-top: 1px;
-    color: var(--waiting);
+  summary {
+    padding: 12px 0 10px;
+    color: var(--ink-2);
+    font-size: 14px;
+    cursor: pointer;
   }
   @media (max-width: 699px) {
     dialog {

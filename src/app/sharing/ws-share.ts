@@ -225,7 +225,10 @@ export class WsShare extends LitElement {
       ></ws-delivery>
       ${
         isLocalOnly(invitation)
-          ? html`<p class="note"><span>${icons.warning}</span><span>${words.localOnly}</span></p>`
+          ? html`<details>
+              <summary>${words.otherDevices}</summary>
+              <p>${words.localOnly}</p>
+            </details>`
           : html`<div class="camera">
               <ws-qr .text=${invitation} label=${words.qr}></ws-qr>
               <p>${words.scan}</p>

@@ -9,9 +9,15 @@ export function notices(
 ): TemplateResult | typeof nothing {
   const { keeping, takenBack, pill } = status;
   if (keeping.type === 'not-kept' && notKeptSince !== undefined)
-    return html`<ws-not-kept .reason=${keeping.reason} .since=${notKeptSince} .text=${text}></ws-not-kept>`;
+    return html`<ws-not-kept
+      urgency="urgent"
+      .reason=${keeping.reason}
+      .since=${notKeptSince}
+      .text=${text}
+    ></ws-not-kept>`;
   if (missing === 0 && takenBack === 0 && !lostCopy) return nothing;
   return html`<ws-arrears
+    urgency=${missing > 0 || lostCopy ? 'urgent' : 'news'}
     .missing=${missing}
     .takenBack=${takenBack}
     ?lost=${lostCopy}

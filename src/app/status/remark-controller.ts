@@ -13,6 +13,7 @@ const saidMs = 8000;
 export class RemarkController {
   said: string | undefined;
   readonly #host: ReactiveControllerHost;
+  #timer: number | undefined;
 
   constructor(host: ReactiveControllerHost & HTMLElement) {
     this.#host = host;
@@ -21,7 +22,8 @@ export class RemarkController {
 
   say(words: string): void {
     this.#show(words);
-    setTimeout(() => this.#show(undefined), saidMs);
+    window.clearTimeout(this.#timer);
+    this.#timer = window.setTimeout(() => this.#show(undefined), saidMs);
   }
   #show(words: string | undefined): void {
     this.said = words;

@@ -5,7 +5,7 @@ export const styles = css`
     display: block;
   }
   .line {
-    display: flex;
+    display: var(--notice-display, flex);
     align-items: center;
     gap: 12px;
     padding: 10px 16px;

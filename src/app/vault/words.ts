@@ -27,7 +27,8 @@ export const words = {
     'The keep link has changed,',
     'because this space got a new link. Save both links again: those you saved before won’t bring the space back. The vault keeps running as it is.',
   ],
-  changedRemark: 'The keep link of your vault has changed. Save both links again, in Settings.',
+  changedRemark:
+    'The keep link of your vault has changed. Save both links again, in Settings, under Advanced.',
   awaitsKey: [
     'The vault doesn’t have its new key yet.',
     'It gets it when it’s online together with the device that set it up. Until then only the links you saved before bring the space back, so keep them. Afterwards only the new ones do.',

@@ -15,6 +15,8 @@ export class ReviewController {
   readonly #following: Following<SpaceSession>;
   #hasEntries = false;
   #isLoaded = false;
+  #isSetAside = false;
+  readonly #open = (): void => this.#space.renderRoot.querySelector('ws-merged')?.show();
 
   constructor(space: WsSpace, documents: DocumentsController) {
     this.#space = space;
@@ -30,10 +32,16 @@ export class ReviewController {
     });
   }
 
-  render(session: SpaceSession, merge: Merge | undefined): TemplateResult | typeof nothing {
+  /** Opens Review. Defined while the rail offers that, because the line at the foot is gone. */
+  get fromRail(): (() => void) | undefined {
+    return this.#isSetAside ? this.#open : undefined;
+  }
+
+  /** `waits`: another message is shown at the foot of the document. */
+  render(session: SpaceSession, merge: Merge | undefined, waits: boolean): TemplateResult | typeof nothing {
     const space = this.#space;
     this.#following.follow(session);
-    if (merge === undefined && !this.#hasEntries) return nothing;
+    if (merge === undefined && !this.#hasEntries && !this.#isSetAside) return nothing;
     if (!this.#isLoaded) {
       // If it does not load, the next update tries again. The entries are stored.
       load.merge().then(
@@ -51,6 +59,11 @@ export class ReviewController {
       .shown=${space.shown}
       .editor=${() => space.page?.view}
       .documents=${this.#documents.view}
+      ?waits=${waits}
+      @review-set-aside=${({ detail }: CustomEvent<boolean>) => {
+        if (detail !== this.#isSetAside) space.requestUpdate();
+        this.#isSetAside = detail;
+      }}
       @merge-shown=${({ detail }: CustomEvent<boolean>) => {
         this.isOpen = detail;
         space.requestUpdate();

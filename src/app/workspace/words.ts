@@ -42,6 +42,8 @@ export const words = {
     unsafe: (count: number): string => `${String(count)} to be copied`,
     spaces: 'Spaces',
     settings: 'Settings',
+    help: 'Help',
+    review: 'Review',
     newHere: 'New here…',
     newFolder: 'New folder…',
     folderName: 'Name of the folder',

@@ -67,6 +67,8 @@ export const styles = css`
     padding: 8px 10px;
   }
   .home {
+    width: 100%;
+    text-align: start;
     font-size: 14px;
   }
   .home[aria-current] {

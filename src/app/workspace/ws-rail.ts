@@ -32,6 +32,7 @@ import { duplicate } from './duplicate.ts';
 import { frameWords } from '../session/frame-words.ts';
 import { canHaveGuests, guestLinkWords, openGuestLink } from '../documents/guest-links.ts';
 import { Following } from '../../ui/following.ts';
+import { guideHref } from '../session/guide-link.ts';
 
 /** The type of a dragged document, so that nothing else is taken for one. */
 const dragType = 'application/x-peerloom-document';
@@ -43,6 +44,8 @@ export class WsRail extends LitElement {
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ attribute: false }) view: DocumentsView | undefined;
+  /** Opens Review, if the rail is to offer that. */
+  @property({ attribute: false }) review: (() => void) | undefined;
   /** What the commands do to a document, or without one. */
   @property({ attribute: false }) actions: (document?: ListedDocument) => CommandActions = () => ({});
   @state() private renaming: DocumentId | undefined;
@@ -429,11 +432,25 @@ export class WsRail extends LitElement {
         ${this.searching ? nothing : this.#trash.render(session, view.removed)}
       </nav>
       <div class="foot">
+        ${this.review && this.#reviewButton(this.review)}
         ${this.#news.news && html`<ws-news .session=${this.session} .view=${view}></ws-news>`}
         <ws-files-item .session=${this.session}></ws-files-item>
         ${this.#link(homeHref, icons.home, words.rail.spaces, view.atHome)}
         ${this.#link(settingsHref, icons.settings, words.rail.settings, view.atSettings)}
+        <a class="item home" href=${guideHref} target="_blank"
+          >${icons.help}<span class="title">${words.rail.help}</span></a
+        >
       </div>`;
+  }
+
+  #reviewButton(review: () => void): TemplateResult {
+    const open = (): void => {
+      tell(this, 'rail-left');
+      review();
+    };
+    return html`<button type="button" class="item home" @click=${open}>
+      ${icons.kept}<span class="title">${words.rail.review}</span>
+    </button>`;
   }
 
   #link(href: string, icon: TemplateResult, title: string, isCurrent: boolean): TemplateResult {

@@ -117,12 +117,14 @@ export const styles = css`
     text-wrap: balance;
     pointer-events: none;
   }
-  /* What was merged stays to be read. That someone is back says no more; a remark does. */
+  /* One message at a time: a remark, or else what was merged, or else who is here. */
   ws-merged[says] ~ .status:not(.remark) {
     clip-path: inset(50%);
   }
-  ws-merged[says] ~ .remark {
-    bottom: 76px;
+  .status[raised] {
+    top: 8px;
+    bottom: auto;
+    z-index: 2;
   }
   .status:empty {
     visibility: hidden;
@@ -154,6 +156,17 @@ export const styles = css`
     }
     .status {
       bottom: 12px;
+    }
+    /* The keyboard leaves little height, so the status bar gives up its own. */
+    :host([typing]) {
+      --status-bar-display: none;
+      padding-bottom: 0;
+    }
+  }
+  /* Above the editor's toolbar. */
+  @media (pointer: coarse) {
+    .status {
+      bottom: 60px;
     }
   }
   /* From the browser's own menu: see ui/tokens.css. */

@@ -44,10 +44,12 @@ import type { WsPage } from '../page/ws-page.ts';
 import '../page/ws-page.ts';
 import type { WsTopbar } from './ws-topbar.ts';
 import './ws-topbar.ts';
+import { keepOffTypedLine, watchKeyboard } from '../../ui/typing.ts';
+import { oneNoticeAtATime } from '../status/urgency.ts';
 
 @customElement('ws-space')
 export class WsSpace extends LitElement {
-  static override styles = [base, styles];
+  static override styles = [base, styles, oneNoticeAtATime];
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   /**
@@ -87,6 +89,8 @@ export class WsSpace extends LitElement {
     listenForPersons(this);
     listenForLectures(this);
     listenForFiles(this);
+    watchKeyboard(this);
+    keepOffTypedLine(this, () => this.renderRoot.querySelector('.status:not(:empty)'));
     this.addEventListener('commands-pressed', () => void this.#runCommand('palette'));
   }
 
@@ -306,8 +310,10 @@ export class WsSpace extends LitElement {
       <div class="notices">
         ${notices(view, () => session.pageOf(this.shown ?? session.firstPage).text())}
         <ws-locks .session=${session} .view=${view} ?waiting=${isWaiting}></ws-locks>
+        ${session.isReader ? html`<ws-unshared .session=${session}></ws-unshared>` : nothing}
       </div>
       <ws-rail
+        .review=${this.#review.fromRail}
         .actions=${this.#actions}
         .session=${session}
         .view=${documents}
@@ -327,7 +333,8 @@ export class WsSpace extends LitElement {
             : nothing
         }
         ${this.#renderScreen(session)} ${this.#past.render()} ${this.#author.render()}
-        ${this.#review.render(session, view.merge)} ${this.#follow.render()} ${this.#renderRemoved()}
+        ${this.#review.render(session, view.merge, this.#remarks.said !== undefined)} ${this.#follow.render()}
+        ${this.#renderRemoved()}
         <p
           class="status ${this.#remarks.said === undefined ? '' : 'remark'}"
           role="status"
@@ -393,6 +400,8 @@ declare global {
     'commands-pressed': CustomEvent<null>;
     /** Whether the merge now lies over the page. */
     'merge-shown': CustomEvent<boolean>;
+    /** Whether Review has something unseen, but shows no line for it. */
+    'review-set-aside': CustomEvent<boolean>;
     /** Words from the palette, to search all documents for. */
     'search-chosen': CustomEvent<string>;
   }

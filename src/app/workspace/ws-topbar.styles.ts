@@ -188,6 +188,7 @@ export const styles = css`
      * near.
      */
     .state {
+      display: var(--status-bar-display, flex);
       position: fixed;
       inset: auto 0 0;
       z-index: 2;

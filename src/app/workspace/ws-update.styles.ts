@@ -8,6 +8,10 @@ export const styles = css`
     color: var(--ink);
     font: 400 14px/20px var(--ui);
   }
+  :host([raised]) {
+    top: 60px;
+    bottom: auto;
+  }
   .toast {
     display: flex;
     align-items: center;

@@ -3,6 +3,7 @@ import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { styles } from './ws-update.styles.ts';
+import { keepOffTypedLine } from '../../ui/typing.ts';
 
 @customElement('ws-update')
 export class WsUpdate extends LitElement {
@@ -10,6 +11,11 @@ export class WsUpdate extends LitElement {
 
   @property({ attribute: false }) apply: () => void = () => undefined;
   @property() message = 'A new version is ready.';
+
+  constructor() {
+    super();
+    keepOffTypedLine(this, () => this);
+  }
 
   override render(): TemplateResult {
     return html`<div class="toast">

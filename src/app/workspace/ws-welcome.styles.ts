@@ -4,7 +4,7 @@ export const styles = css`
   /* Over the page, which gets every click that is not for a button. */
   :host {
     position: absolute;
-    inset: 92px 0 auto;
+    inset: 104px 0 auto;
     pointer-events: none;
   }
   section {

@@ -12,6 +12,8 @@ import { tableEdges } from './table-edges.ts';
 import { marksInCells } from './cell-marks.ts';
 import { cellEditor } from './cell-editor.ts';
 
+export { titleLine } from '../title-line.ts';
+
 export { ImageShelf } from '../../images/image-shelf.ts';
 
 /** Draws Markdown in its formatted form. */

@@ -1,0 +1,15 @@
+/** Draws a page's first line as its title (page/title-line.ts). */
+import { syntaxTree } from '@codemirror/language';
+import { Decoration, EditorView } from '@codemirror/view';
+import { titleLineLengthMax } from '../page/title-line.ts';
+
+const title = Decoration.set(Decoration.line({ class: 'md-title' }).range(0));
+
+export const titleLine = EditorView.decorations.of(({ state }) => {
+  const { text } = state.doc.line(1);
+  if (state.doc.length === 0) return title;
+  // A link, a picture or a file is content.
+  if (text.length > titleLineLengthMax || /\[\[|\]\(|:\/\//.test(text)) return Decoration.none;
+  const first = syntaxTree(state).topNode.firstChild;
+  return first?.name === 'Paragraph' && first.from < text.length ? title : Decoration.none;
+});

@@ -1,0 +1,17 @@
+/** The first line names its page, so it is drawn as a title even without `#`. The text does not change. */
+
+/** A longer first line is prose, and would fill a phone's screen. */
+export const titleLineLengthMax = 60;
+
+/** For the reading view: wraps the first line of a page's first block, if that is a short line of words. */
+export function markTitleLine(block: HTMLElement): void {
+  if (block.localName !== 'p' || block.querySelector('.title-line') !== null) return;
+  const line = new Range();
+  line.selectNodeContents(block);
+  const end = [...block.childNodes].find(node => node.nodeName === 'BR' || node.textContent?.includes('\n'));
+  if (end instanceof Text) line.setEnd(end, end.data.indexOf('\n'));
+  else if (end !== undefined) line.setEndBefore(end);
+  const hasLink = [...block.querySelectorAll('a, img, ws-file')].some(one => line.intersectsNode(one));
+  if (hasLink || line.toString().length > titleLineLengthMax) return;
+  line.surroundContents(Object.assign(document.createElement('span'), { className: 'title-line' }));
+}

@@ -272,8 +272,9 @@ export const words = {
     ],
     copy: [
       'This is an older copy, and isn’t connected to the others.',
-      'The space got a new link since. Ask a member for it. Only if nobody has the space any more, go on from this copy and invite the others again.',
+      'The space has a new link now. Ask a member for it.',
     ],
+    copyAsLastResort: 'If nobody has the space any more, go on from this copy and invite the others again.',
     goOnCopy: 'Go on from this copy…',
     stillOpen: 'Earlier links still open what was in the mailbox, until the new mailbox has everything.',
     noRoom: [

@@ -100,7 +100,8 @@ export class WsLocks extends LitElement {
     if (leftOut !== undefined && role === 'writer' && session.group.isRestored && session.met().size === 0)
       return line(
         words.copy,
-        this.#button(words.goOnCopy, () => void this.#ask({ type: 'renew' }), 'primary'),
+        this.#button(words.goOnCopy, () => void this.#ask({ type: 'renew' })),
+        words.copyAsLastResort,
       );
     if (leftOut !== undefined) {
       const says = role === 'reader' ? words.readerLeftOut : words.leftOut;
@@ -124,7 +125,7 @@ export class WsLocks extends LitElement {
     if (role === 'entering' && lock !== undefined && session.group.isRestored)
       return line(
         words.restored,
-        this.#button(words.goOnRestored, () => void this.#ask({ type: 'renew' }), 'primary'),
+        this.#button(words.goOnRestored, () => void this.#ask({ type: 'renew' })),
       );
     if (role === 'entering') return this.hasLasted ? line(words.entering) : undefined;
     if (isErasing) return line(all.erase.behind);

@@ -59,7 +59,7 @@ test('a full disk, an admin’s offer and a lost device never wait', { tags: 're
   await open();
   offerCode(space().topbar, ignore);
   session.show(status({ type: 'not-kept', reason: 'full', changes: 2 }), []);
-  await shows('disk is full');
+  await shows('Free up some space');
   await holdsBack('You’re now an admin');
   session.plainLocks.show({
     offer: { deviceId: device(1), name: 'Ana', wallMs: 1, devices: [device(1)], isByAdmin: true },
@@ -71,7 +71,7 @@ test('a full disk, an admin’s offer and a lost device never wait', { tags: 're
     yes: 'Remove',
     answered: ignore,
   });
-  for (const text of ['Until you answer, what', 'Your lost phone', 'disk is full']) await shows(text);
+  for (const text of ['Until you answer, what', 'Your lost phone', 'Free up some space']) await shows(text);
   await holdsBack('What if you lose');
 });
 

@@ -116,7 +116,8 @@ test('each step of the README’s tour gives what it says', async ({ browser, pl
     await ana.page.keyboard.press('Escape');
     await guest.getByLabel('Your name').fill('Pia');
     await guest.getByRole('button', { name: /: Grill/ }).click();
-    await expect(guest.getByRole('main')).toContainText('Confirmed.');
+    // Both the organiser's tab and the guest's page poll.
+    await expect(guest.getByRole('main')).toContainText('Confirmed.', { timeout: 120_000 });
     await expect(guest.locator('body')).not.toContainText('Party');
     await guest.close();
   });

@@ -15,6 +15,9 @@ const wide = { viewport: { width: 1280, height: 800 } };
 async function picture({ page }: Writer, name: string): Promise<void> {
   // What just happened is said for a moment.
   await expect(page.locator('ws-space .status')).toBeEmpty();
+  await expect(page.locator('ws-pill')).not.toContainText('Saving');
+  // A slow machine takes long enough for the offer of a recovery code.
+  for (const no of await page.getByRole('button', { name: 'No thanks' }).all()) await no.click();
   await save(page, name);
 }
 async function save(page: Page, name: string): Promise<void> {

@@ -36,8 +36,9 @@ export const theme = EditorView.theme({
   '.cm-placeholder': { color: 'var(--ink-3)' },
 
   // The space around them is less than that between paragraphs: see `.md-gap`.
-  '.md-title': { fontWeight: '600' },
-  '.md-h1, .md-title': {
+  // A browser that inserts several lines at once copies the class to each, and would scroll too far.
+  '.md-title:first-child': { fontWeight: '600' },
+  '.md-h1, .md-title:first-child': {
     fontSize: '32px',
     lineHeight: '40px',
     letterSpacing: '-0.012em',
@@ -131,6 +132,6 @@ export const theme = EditorView.theme({
     },
   },
   '@media (max-width: 699px)': {
-    '.md-h1, .md-title': { fontSize: '27px', lineHeight: '34px' },
+    '.md-h1, .md-title:first-child': { fontSize: '27px', lineHeight: '34px' },
   },
 });

@@ -36,7 +36,14 @@ export const theme = EditorView.theme({
   '.cm-placeholder': { color: 'var(--ink-3)' },
 
   // The space around them is less than that between paragraphs: see `.md-gap`.
-  '.md-h1': { fontSize: '32px', lineHeight: '40px', letterSpacing: '-0.012em', padding: '16px 0 8px' },
+  // A browser that inserts several lines at once copies the class to each, and would scroll too far.
+  '.md-title:first-child': { fontWeight: '600' },
+  '.md-h1, .md-title:first-child': {
+    fontSize: '32px',
+    lineHeight: '40px',
+    letterSpacing: '-0.012em',
+    padding: '16px 0 8px',
+  },
   '.md-h2': { fontSize: '21px', letterSpacing: '-0.005em', padding: '16px 0 4px' },
   '.md-h3': { fontSize: '18px', padding: '10px 0 2px' },
   '.cm-line:first-child': { paddingTop: '0' },
@@ -125,6 +132,6 @@ export const theme = EditorView.theme({
     },
   },
   '@media (max-width: 699px)': {
-    '.md-h1': { fontSize: '27px', lineHeight: '34px' },
+    '.md-h1, .md-title:first-child': { fontSize: '27px', lineHeight: '34px' },
   },
 });

@@ -212,11 +212,14 @@ export class Person {
     const text = this.#stage.letters.fill(pattern);
     const writes = isMarkdown ? text.replace(/[!-~]/g, '') : text;
     const deletes = selected(this.#look);
-    // After Bold or Italic, the start of a line is styled text and no shortcut.
+    // After Bold or Italic, the start of a line is styled text and no shortcut. Below a list, "1." stays as it is
+    // typed, since an item would be drawn with another number.
+    const isBelowList = /^\d+\. /m.test(this.#look.source.slice(0, this.#look.from));
+    const noShortcut = isBelowList ? /^(?:[*_]|1\\)/ : /^[*_]/;
     const intent = (after: Look): Intent => ({
       writes,
       deletes,
-      signs: lineShortcuts.includes(pattern) && /^[*_]/.test(lineBefore(after)) ? text : '',
+      signs: lineShortcuts.includes(pattern) && noShortcut.test(lineBefore(after)) ? text : '',
     });
     await this.#do(`types "${text}"`, intent, () => this.#device.type(text));
   }

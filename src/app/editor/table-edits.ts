@@ -13,6 +13,7 @@ import {
 } from '@codemirror/state';
 import type { Axis } from '../../space/tables/labels.ts';
 import type { Placement } from '../tables/editing.ts';
+import { nodeAround } from './markup/complete-edit.ts';
 import { cellsIn, pipesIn, rowLine, storedCell, textOfCell, type Cell, type Table } from './table-cells.ts';
 
 /** Returns undefined where the edit is not possible. */
@@ -239,9 +240,11 @@ export const leaveTable =
     return spec(to + (/^\n+$/.test(rest) ? 2 : 1));
   };
 
-/** A new table on the caret's line if that is empty, and otherwise below it. */
-export function insertTable({ doc, selection }: EditorState): TransactionSpec {
-  const line = doc.lineAt(selection.main.head);
+/** A new table on the caret's line if that is empty, and otherwise below it or its block of code. */
+export function insertTable(state: EditorState): TransactionSpec {
+  const { doc } = state;
+  const { head } = state.selection.main;
+  const line = doc.lineAt(nodeAround(state, head, /^FencedCode$/)?.to ?? head);
   // It brings its own empty lines, so nothing that others write here at the same time runs into it.
   const isBelowGap = line.length === 0 && line.number > 1 && doc.line(line.number - 1).length === 0;
   const from = isBelowGap ? line.from - 1 : line.to;

@@ -9,6 +9,7 @@ import { openEditor, type PageEditor } from '../editor.ts';
 import { linkTo } from '../link-edits.ts';
 import { focusCaret } from '../preview/cell-editor.ts';
 import { preview } from '../preview/preview.ts';
+import { insertTable } from '../table-edits.ts';
 
 let editor: PageEditor;
 afterEach(() => editor.close());
@@ -170,4 +171,10 @@ test('a cell stays open on a device that is too busy to parse in time', async ()
   await type('fg');
   expect(editor.view.contentDOM.querySelector('textarea')?.value).toBe('efg');
   expect(page.text()).toContain('| efg |');
+});
+
+test('a table that is inserted in code goes below it', () => {
+  const page = open('```\na‸\n```');
+  editor.view.dispatch(insertTable(editor.view.state));
+  expect(page.text()).toMatch(/^```\na\n```\n\n\|/);
 });

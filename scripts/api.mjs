@@ -7,7 +7,7 @@ import { ROOT } from './run.mjs';
 import { ensureInstalled } from './setup.mjs';
 
 await ensureInstalled();
-const { apiReports } = await import('./reference.mjs');
+const { apiReports } = await import('./api-report.mjs');
 const declarations = mkdtempSync(join(tmpdir(), 'peerloom-api-'));
 try {
   await buildDeclarations(declarations);

@@ -150,7 +150,6 @@ export async function buildLibraries(root = ROOT) {
   await bundleLibraries(outDir);
   await buildCommands(root);
   await buildDeclarations(outDir);
-  (await import('./reference.mjs')).writeReference(outDir);
 }
 
 export async function buildDeclarations(outDir) {
@@ -182,6 +181,17 @@ function tidyDeclarations(folder, names) {
   }
 }
 
+/**
+ * Writes reference.md and reference/ beside the declarations in `folder`. TypeDoc is one of the
+ * manual's tools, which `npm start` and `npm test` never install.
+ * @param {string} folder
+ */
+export async function buildReference(folder) {
+  await ensureInstalled(join(ROOT, 'manual'));
+  const { ok, output } = await run(join(ROOT, 'manual', 'reference.mjs'), [folder]);
+  if (!ok) throw new Error(output);
+}
+
 /** Into `root`/dist. */
 async function buildApp(root = ROOT) {
   const to = ['--outDir', join(root, 'dist'), '--emptyOutDir'];
@@ -197,9 +207,10 @@ async function buildApp(root = ROOT) {
 const isPacked =
   process.env['npm_package_resolved'] !== undefined && process.env['npm_package_dev'] === undefined;
 
-/** A user may install the package globally, or without tools. Neither applies to what builds it. */
+/** A user may install the package globally, without tools or as a dry run. None applies to its build. */
 function forgetWishes() {
-  for (const name of ['global', 'prefix', 'local_prefix', 'omit']) delete process.env[`npm_config_${name}`];
+  for (const name of ['global', 'prefix', 'local_prefix', 'omit', 'dry_run'])
+    delete process.env[`npm_config_${name}`];
   process.env['npm_config_include'] = 'dev';
 }
 
@@ -210,7 +221,10 @@ if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
       if (isPacked) forgetWishes();
       await ensureInstalled();
       await buildLibraries();
-      if (what !== 'libraries') await buildApp();
+      if (what !== 'libraries') {
+        await buildReference(join(ROOT, 'dist-lib'));
+        await buildApp();
+      }
       // On standard output npm tells what it packs.
       process.stderr.write(`Built ${what === 'libraries' ? '' : 'dist/, '}dist-lib/ and dist-node/.\n`);
     }

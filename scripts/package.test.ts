@@ -18,7 +18,7 @@ import { encodeLinkFragment } from '../src/base/space-keys.ts';
 import { describeWithData } from './conformance/data.ts';
 import { installPackage, npm } from './package/install.ts';
 import { whyMissing } from './programs.mjs';
-import { apiReports } from './reference.mjs';
+import { apiReports } from './api-report.mjs';
 import { ROOT } from './run.mjs';
 
 const runFile = promisify(execFile);
@@ -135,20 +135,6 @@ test('peerloom/yjs can be imported in Node, and brings no Yjs of its own', async
   } finally {
     for (const name of peers) rmSync(join(home, 'node_modules', name));
   }
-});
-
-test('the reference has the public methods of every entry point, and no internal ones', () => {
-  const reference = readFileSync(join(installed, 'dist-lib', 'reference.md'), 'utf8');
-  for (const part of [
-    '## peerloom/react',
-    '## peerloom/consensus',
-    '### DocumentList',
-    'whenSynced(',
-    'tryTransact<',
-  ])
-    expect(reference).toContain(part);
-  expect(reference).toMatch(/`` undo\(\): boolean ``: Undoes the last transaction/);
-  expect(reference).not.toMatch(/#private|### (?:Edits|ReplicaDriver)\n/);
 });
 
 describe('its API', () => {

@@ -22,20 +22,20 @@ export function nodeTooOld(version = process.versions.node) {
 
 /**
  * Rejects with a sentence when Node is too old or the installation fails. Does nothing when all is
- * there.
+ * there. `root` has the lockfile.
  */
-export async function ensureInstalled() {
+export async function ensureInstalled(root = ROOT) {
   const tooOld = nodeTooOld();
   if (tooOld) throw new Error(tooOld);
-  if (isInstalled(ROOT)) return;
-  process.stdout.write('Installing packages (once; about half a minute) …\n');
+  if (isInstalled(root)) return;
+  // A folder's tools are also installed during `npm pack`, whose standard output is the file's name.
+  const progress = root === ROOT ? process.stdout : process.stderr;
+  progress.write('Installing packages (once; about half a minute) …\n');
   const quietly = ['--ignore-scripts', '--no-audit', '--no-fund'];
-  let { ok, output } = await runNpm(['ci', ...quietly]);
+  let { ok, output } = await runNpm(['ci', ...quietly], root);
   if (!ok && INCOMPLETE_LOCK.test(output)) {
-    process.stdout.write(
-      'The lockfile lacks builds for other systems: installing its versions without them …\n',
-    );
-    ({ ok, output } = await runNpm(['install', '--no-save', ...quietly]));
+    progress.write('The lockfile lacks builds for other systems: installing its versions without them …\n');
+    ({ ok, output } = await runNpm(['install', '--no-save', ...quietly], root));
   }
   if (!ok) throw new Error(`The installation failed. npm says:\n\n${problemsIn(output)}`);
 }
@@ -108,11 +108,11 @@ export function npmCommand(name = 'npm') {
   return { command: name, first: [], shell: process.platform === 'win32' };
 }
 
-function runNpm(args) {
+function runNpm(args, cwd) {
   const { command, first, shell } = npmCommand();
   return new Promise(resolve => {
     const child = spawn(command, [...first, ...args], {
-      cwd: ROOT,
+      cwd,
       stdio: ['ignore', 'pipe', 'pipe'],
       shell,
     });

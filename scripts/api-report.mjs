@@ -1,14 +1,14 @@
 /**
- * The API reference and the API report, from the package's declarations: every export of every entry
+ * The reports in api/, from the package's declarations: every export of every entry
  * point, and the types that their signatures name.
  */
-import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { readFileSync, realpathSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import ts from 'typescript';
 import { ROOT } from './run.mjs';
 
 /** @returns {[title: string, file: string][]} `peerloom/space` first, since most readers want that. */
-function entryPoints(folder) {
+export function entryPoints(folder) {
   const { exports } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
   const all = Object.entries(exports).flatMap(([path, target]) => {
     const name = `peerloom${path.slice(1)}`;
@@ -28,22 +28,10 @@ function entryPoints(folder) {
 const oneLine = text => text.replace(/\s+/g, ' ').trim();
 const signatureOf = node =>
   oneLine(node.getText().replace(/\/\*\*.*?\*\//gs, '')).replace(/^(?:export )?(?:declare )?|;$/g, '');
-const docOf = node =>
-  oneLine(ts.getTextOfJSDocComment(ts.getJSDocCommentsAndTags(node).findLast(ts.isJSDoc)?.comment) ?? '');
 const hasMembers = node => ts.isClassDeclaration(node) || ts.isInterfaceDeclaration(node);
 const isPublic = member =>
   !(member.name !== undefined && ts.isPrivateIdentifier(member.name)) &&
   (ts.getCombinedModifierFlags(member) & ts.ModifierFlags.NonPublicAccessibilityModifier) === 0;
-
-function describe(node) {
-  if (!hasMembers(node)) return ['```ts', signatureOf(node), '```', '', docOf(node), ''];
-  const bases = node.heritageClauses?.map(clause => `\`${signatureOf(clause)}\`. `).join('') ?? '';
-  const members = node.members.filter(isPublic).map(member => {
-    const doc = docOf(member);
-    return `- \`\` ${signatureOf(member)} \`\`${doc === '' ? '' : `: ${doc}`}`;
-  });
-  return [bases + docOf(node), '', ...members, ''];
-}
 
 /** For each entry point, its exports by name, and the declarations of those and of the types they name. */
 function readApi(folder) {
@@ -78,26 +66,6 @@ function readApi(folder) {
       ),
     };
   });
-}
-
-/** Writes `folder`/reference.md; `folder` has the declarations. */
-export function writeReference(folder) {
-  const described = new Set();
-  const lines = [
-    '# API reference',
-    '',
-    'Generated from the types. Begin with [the manual](../docs/library.md).',
-    '',
-  ];
-  for (const { title, declared } of readApi(folder)) {
-    lines.push(`## ${title}`, '');
-    for (const [symbol, declarations] of declared) {
-      if (described.has(symbol)) continue;
-      described.add(symbol);
-      lines.push(`### ${symbol.name}`, '', ...declarations.flatMap(describe));
-    }
-  }
-  writeFileSync(join(folder, 'reference.md'), lines.join('\n').replace(/\n{3,}/g, '\n\n'));
 }
 
 /** A declaration without comments, with one member on each line. */

@@ -18,7 +18,25 @@ export interface MembershipOptions {
   readonly random: Random;
 }
 
-/** `id` follows from group and key; `session` is new at each start. Peers need both for `link-up`. */
+/**
+ * Creates one member of a gossip group. `id` follows from group and key; `session` is new at each start.
+ * Peers need both for `link-up`.
+ *
+ * @group Start here
+ * @example
+ * ```ts
+ * import { createMembership } from 'peerloom/gossip';
+ *
+ * const clock = { monotonicMs: () => performance.now(), wallMs: Date.now };
+ * const random = { below: (n: number) => Math.floor(Math.random() * n) };
+ * const publicKey = new Uint8Array(32).fill(1);
+ * const { membership } = createMembership({ group: 'club', name: 'Ana', publicKey, clock, random });
+ *
+ * // The caller executes effects, and passes their results to `membership.step`.
+ * const effects = membership.open();
+ * console.log(effects.some(({ type }) => type === 'sign')); // true
+ * ```
+ */
 export function createMembership({ group, name, publicKey, clock, random }: MembershipOptions): {
   readonly id: ReplicaId;
   readonly session: string;

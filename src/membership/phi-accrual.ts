@@ -50,6 +50,21 @@ export function phiOf(elapsedMs: number, meanMs: number, deviationMs: number): n
   return x > 30 ? x / Math.LN10 : Math.log10(1 + Math.exp(x));
 }
 
+/**
+ * A failure detector that turns the silence since the last heartbeat into a level of suspicion.
+ *
+ * @group Start here
+ * @example
+ * ```ts
+ * import { PhiAccrual } from 'peerloom/gossip';
+ *
+ * const config = { windowMax: 100, deviationMinMs: 100, pauseMs: 0, firstIntervalMs: 1000, sampleBelow: 8 };
+ * const detector = new PhiAccrual(config, 0);
+ * for (let second = 1; second <= 200; second++) detector.heartbeat(1000 * second);
+ * console.log(detector.phi(201_000) > 8); // false
+ * console.log(detector.phi(202_000) > 8); // true
+ * ```
+ */
 export class PhiAccrual {
   readonly #config: PhiConfig;
   #intervals: number[] = [];

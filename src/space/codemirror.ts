@@ -24,8 +24,23 @@ const colours = EditorView.baseTheme({
 });
 
 /**
- * The view shows `text`, whatever it began with, and undo takes back only our own edits.
- * `presence`: carets are shared. Without it nobody sees ours, and we see none. One view per text.
+ * Binds a CodeMirror 6 view to a shared text. The view shows `text`, whatever it began with, and undo
+ * takes back only our own edits. `presence`: carets are shared. Without it nobody sees ours, and we see
+ * none. One view per text. /
+ *
+ * @group Start here
+ * @example
+ * ```ts
+ * import { EditorView } from '@codemirror/view';
+ * import { collab } from 'peerloom/codemirror';
+ * import { openSpace } from 'peerloom/space';
+ *
+ * const space = await openSpace();
+ * const text = space.document('notes').text('body');
+ * const view = new EditorView({ parent: document.body, extensions: collab(text, space.presence) });
+ * view.dispatch({ changes: { from: 0, insert: 'Hello' } });
+ * console.log(text.toString()); // Hello
+ * ```
  */
 export function collab(text: SpaceText, presence?: Presence): Extension {
   const { session } = text;

@@ -10,7 +10,26 @@ import { openInPage } from './tab/open-in-page.ts';
 export * from './exports.ts';
 export type { SpaceOptions as OpenOptions };
 
-/** Rejects with `OpenFailure`, or with the signal's reason. */
+/**
+ * Opens the space of `options.link`, or creates one, and stores its copy in IndexedDB. It resolves
+ * without waiting for others' changes; `whenSynced` does that. Rejects with `OpenFailure`, or with the
+ * signal's reason.
+ *
+ * @group Start here
+ * @example
+ * ```ts
+ * import { openSpace } from 'peerloom/space';
+ *
+ * // To meet others, pass `signaling: ['wss://…/signal']`, and give them `space.link`.
+ * const space = await openSpace();
+ * space.document('todo').list('items').push('milk');
+ * await space.close();
+ *
+ * const again = await openSpace({ link: space.link });
+ * console.log(JSON.stringify(again.document('todo'))); // {"items":["milk"]}
+ * await again.close();
+ * ```
+ */
 export async function openSpace(options: SpaceOptions = {}): Promise<Space> {
   const { link, signaling = [], signal } = options;
   signal?.throwIfAborted();

@@ -42,7 +42,32 @@ export class SpaceController<State> {
   }
 }
 
-/** `value` is the snapshot of a document, or the string of a text. */
+/**
+ * Updates its host when a document changes. `value` is the snapshot of a document, or the string of a
+ * text.
+ *
+ * @group Start here
+ * @example
+ * ```ts
+ * import { LitElement, html } from 'lit';
+ * import { DocumentController } from 'peerloom/lit';
+ * import { openSpace } from 'peerloom/space';
+ *
+ * const poll = (await openSpace()).document<{ votes: number }>('poll');
+ * class VoteCount extends LitElement {
+ *   readonly #poll = new DocumentController(this, poll);
+ *   override render() {
+ *     return html`Votes: ${this.#poll.value.votes ?? 0}`;
+ *   }
+ * }
+ * customElements.define('vote-count', VoteCount);
+ *
+ * const element = document.body.appendChild(new VoteCount());
+ * poll.counter('votes').add(1);
+ * await element.updateComplete;
+ * console.log(element.shadowRoot?.textContent); // Votes: 1
+ * ```
+ */
 export class DocumentController<State> extends SpaceController<State> {
   constructor(host: ControllerHost, document: Observable<State>) {
     super(host, documentSource(document));

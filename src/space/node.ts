@@ -22,7 +22,21 @@ export interface OpenOptions extends SpaceOptions {
   readonly moved?: boolean;
 }
 
-/** Rejects with `OpenFailure`, or with the signal's reason. */
+/**
+ * Opens the space of `link`, or creates one, and stores its copy in `folder`. Rejects with
+ * `OpenFailure`, or with the signal's reason.
+ *
+ * @group Start here
+ * @example
+ * ```ts
+ * import { openSpace } from 'peerloom/space';
+ *
+ * const space = await openSpace({ folder: 'data', store: true });
+ * await space.store.transact(tx => tx.put('seat 12', 'Ana'));
+ * console.log(await space.store.get('seat 12')); // Ana
+ * await space.close();
+ * ```
+ */
 export async function openSpace(given: OpenOptions): Promise<Space> {
   const options = { ...given };
   const { folder, link, moved, signaling = [], signal } = options;

@@ -6,8 +6,8 @@ export interface SpaceOptions {
    */
   readonly link?: string;
   /**
-   * Addresses of signaling servers, such as `wss://loom.example.org/signal`. Without any, nobody is
-   * met.
+   * Addresses of signaling servers, such as `wss://loom.example.org/signal`. Without any, the space
+   * connects to nobody. `serversOf(link)` returns those that a link names.
    */
   readonly signaling?: readonly string[];
   /** The address of your own app, at which `space.link` then points. */
@@ -20,8 +20,8 @@ export interface SpaceOptions {
    */
   readonly mailbox?: boolean | 'if-on';
   /**
-   * Follows a key change in place, instead of setting `status.mustReopen`. Values such as maps are
-   * other objects afterwards, so ask their document for them each time.
+   * Follows a key change or a restored disk in place, instead of setting `status.mustReopen`. Values such
+   * as maps are other objects afterwards, so ask their document for them each time.
    */
   readonly autoReopen?: boolean;
   /** Aborts the opening; `close` ends the space. */

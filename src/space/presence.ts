@@ -31,6 +31,7 @@ export const someone = (): Profile => ({
   colour: 1 + ((crypto.getRandomValues(new Uint8Array(1))[0] ?? 0) % colours),
 });
 
+/** Who is in the space now, and what this tab or process shows of itself. */
 export class Presence {
   readonly #runtime: SpaceRuntime;
   readonly #onName: (name: string) => void;
@@ -48,6 +49,7 @@ export class Presence {
     this.#onName = onName;
   }
 
+  /** The name and colour that others see. */
   get own(): Profile {
     return this.#runtime.profile;
   }
@@ -63,6 +65,7 @@ export class Presence {
     this.changed();
   }
 
+  /** The value last given to `setState`. */
   get state(): Value | undefined {
     return this.#state;
   }
@@ -97,6 +100,7 @@ export class Presence {
     });
   }
 
+  /** Calls `notify` when presence changes. Returns a function that unsubscribes. */
   subscribe(notify: () => void): () => void {
     this.#readers.add(notify);
     return () => this.#readers.delete(notify);

@@ -19,7 +19,30 @@ function useSource<State>(create: () => Source<State>, dependencies: readonly un
   return useSyncExternalStore(subscribe, get, get);
 }
 
-/** The snapshot of a document, or the string of a text. Unchanged parts keep their identity. */
+/**
+ * The snapshot of a document, or the string of a text. Unchanged parts keep their identity.
+ *
+ * @group Start here
+ * @example
+ * ```ts
+ * import { useDocument } from 'peerloom/react';
+ * import { openSpace } from 'peerloom/space';
+ * import { createElement } from 'react';
+ * import { flushSync } from 'react-dom';
+ * import { createRoot } from 'react-dom/client';
+ *
+ * const poll = (await openSpace()).document<{ votes: number }>('poll');
+ * function Votes() {
+ *   const { votes = 0 } = useDocument(poll);
+ *   return `Votes: ${votes}`;
+ * }
+ *
+ * const main = document.body.appendChild(document.createElement('main'));
+ * flushSync(() => createRoot(main).render(createElement(Votes)));
+ * flushSync(() => poll.counter('votes').add(1));
+ * console.log(main.textContent); // Votes: 1
+ * ```
+ */
 export function useDocument<State>(document: Observable<State>): State {
   return useSource(() => documentSource(document), [document]);
 }

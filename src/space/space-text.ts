@@ -25,6 +25,7 @@ export class SpaceText {
     this.edits = edits;
   }
 
+  /** The present text. */
   toString(): string {
     return this.session.text();
   }
@@ -32,13 +33,16 @@ export class SpaceText {
   toJSON(): string {
     return this.toString();
   }
+  /** In UTF-16 code units. */
   get length(): number {
     return this.session.text().length;
   }
 
+  /** Inserts `text` before the position `at`. */
   insert(at: number, text: string): void {
     this.#write(at, at, text);
   }
+  /** Deletes `length` code units, from `at` on. */
   delete(at: number, length: number): void {
     this.#write(at, at + length, '');
   }
@@ -72,6 +76,7 @@ export class SpaceText {
   undo(): boolean {
     return this.#revert('undo');
   }
+  /** Takes back the last `undo`. False if there is none. */
   redo(): boolean {
     return this.#revert('redo');
   }

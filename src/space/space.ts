@@ -47,7 +47,12 @@ export interface SyncOptions extends WaitOptions {
 /** Changes of status are gathered for this long: nobody can read words that change more often. */
 const statusSoonMs = 60;
 
+/**
+ * An open space: this device's copy of its documents, and the links to its other members. `openSpace`
+ * returns it.
+ */
 export class Space {
+  /** Who is here, with their names, colours and transient states. */
   readonly presence: Presence;
   /** Transient messages to one peer or all. */
   readonly messages: Messages;
@@ -266,7 +271,10 @@ export class Space {
     throw new SpaceClosed();
   }
 
-  /** Resolves once `status.synced` is true. Rejects with `SpaceClosed`, or with the signal's reason. */
+  /**
+   * Resolves once `status.synced` is true or, with `mailbox: true`, once this copy has all that the
+   * mailbox holds. Rejects with `SpaceClosed`, or with the signal's reason.
+   */
   async whenSynced({ mailbox = false, signal }: SyncOptions = {}): Promise<void> {
     if (mailbox && this.#mailbox === undefined)
       throw new TypeError("whenSynced({ mailbox: true }) needs openSpace({ mailbox: true }), or 'if-on'");
@@ -275,7 +283,8 @@ export class Space {
 
   /**
    * Resolves once other devices have stored all edits that this device has made so far. Rejects with
-   * `DeliveryFailure`, `SpaceClosed` or the signal's reason. For the bytes of a file, use its `kept()`.
+   * `DeliveryFailure` if the device is `removed` or `must-reopen`, with `SpaceClosed`, or with the
+   * signal's reason. For the bytes of a file, use its `kept()`.
    */
   async whenDelivered({ devices = 1, mailbox = false, signal }: DeliveryOptions = {}): Promise<void> {
     if (!Number.isInteger(devices) || devices < 1)

@@ -24,7 +24,8 @@ export interface SpaceStatus {
    */
   readonly copies: { readonly holding: number; readonly known: number };
   /**
-   * `unreachable`: no signaling server answers. Existing connections stay, but nobody new is found.
+   * `off`: offline, or no server was named. `unreachable`: no signaling server answers. Existing
+   * connections stay, but nobody new is found. /
    */
   readonly signaling: 'connecting' | 'connected' | 'unreachable' | 'off';
   /**

@@ -19,6 +19,26 @@ export interface TestSpaceOptions {
   readonly autoReopen?: boolean;
 }
 
+/**
+ * Several devices in one Node process, on an in-memory network that a test can partition.
+ *
+ * @group Start here
+ * @example
+ * ```ts
+ * import { TestNetwork } from 'peerloom/testing';
+ *
+ * const network = new TestNetwork();
+ * const ana = await network.open('ana');
+ * const bo = await network.open('bo');
+ * network.partition(['ana'], ['bo']);
+ * ana.document('poll').counter('votes').add(1);
+ * bo.document('poll').counter('votes').add(2);
+ * network.heal();
+ * await network.sync(ana, bo);
+ * console.log(JSON.stringify(bo.document('poll'))); // {"votes":3}
+ * await network.close();
+ * ```
+ */
 export class TestNetwork {
   readonly #network = new MemoryNetwork(setImmediate);
   readonly #spaces: Space[] = [];

@@ -136,7 +136,21 @@ const opened = new WeakMap<Space, readonly [Workspace, WorkspaceContext]>();
 
 /**
  * The app's documents in `space`, as far as this copy has them: a newcomer awaits `space.whenSynced()`
- * first. It is the same object at each call, and ends with the space.
+ * first. It is the same object at each call, and ends with the space. /
+ *
+ * @group Start here
+ * @example
+ * ```ts
+ * import { openSpace } from 'peerloom/space';
+ * import { openWorkspace } from 'peerloom/workspace';
+ *
+ * const space = await openSpace({ folder: 'bot-data' });
+ * const workspace = await openWorkspace(space);
+ * const board = workspace.create('board', 'Regatta', { columns: ['To do', 'Done'] });
+ * board.addCard('To do', { title: 'Paint the boat' });
+ * console.log(board.toJSON().columns[0]?.cards[0]?.title); // Paint the boat
+ * await space.close();
+ * ```
  */
 export async function openWorkspace(space: Space): Promise<Workspace> {
   if ((space as Partial<Space> | undefined)?.internals === undefined)

@@ -27,6 +27,32 @@ export interface DriverConfig extends EngineDriverConfig {
 }
 export type DriverEffect = EngineDriverEffect<LogChange>;
 
+/**
+ * One member of a Raft group, with its replicated store. It does no I/O: each call returns effects,
+ * which the caller executes.
+ *
+ * @group Start here
+ * @example
+ * ```ts
+ * import { Driver, foundingLog, put, type DriverEffect } from 'peerloom/consensus';
+ *
+ * const random = { below: (n: number) => Math.floor(Math.random() * n) };
+ * const config = { random, tickMs: 100, electionTicks: 10, snapshotEveryEntries: 1000 };
+ * const members = [1, 2, 3].map(id => new Driver({ ...config, id }, foundingLog([1, 2, 3]), 0));
+ * const member = (id: number) => members[id - 1]!;
+ *
+ * // A real host writes `effect.changes` to its disk before it calls `persisted`.
+ * function run(id: number, effects: readonly DriverEffect[]): void {
+ *   for (const effect of effects) {
+ *     if (effect.type === 'persist') run(id, member(id).persisted(effect.token));
+ *     if (effect.type === 'send') run(effect.to, member(effect.to).receive(id, effect.bytes));
+ *   }
+ * }
+ * for (let ms = 0; ms < 5000; ms += 100) for (const one of members) run(one.id, one.pass(ms));
+ * run(2, member(2).request(put('seat 12', Uint8Array.of(1))).effects);
+ * console.log(member(3).machine.get('seat 12')?.revision); // 1
+ * ```
+ */
 export class Driver extends EngineDriver<LogChange, RaftEngine> {
   constructor(config: DriverConfig, stored: StoredLog, nowMs: number) {
     const lease = config.leaseClock && leaseConfig(config.leaseClock, config.tickMs, config.electionTicks);

@@ -48,6 +48,24 @@ export interface NotLinearizable {
 const budgetDefault = 1 << 23;
 const budgetMax = 1 << 24;
 
+/**
+ * Searches for an order of the operations that fits both the model and their real-time order.
+ *
+ * @group Start here
+ * @example
+ * ```ts
+ * import { checkLinearizable, registerModel } from 'peerloom/consistency';
+ *
+ * // The read begins after the write has returned, and still misses it.
+ * const verdict = checkLinearizable(registerModel, [
+ *   { process: 1, invokedAt: 0, returnedAt: 10,
+ *     input: { type: 'write', key: 'x', value: 1 }, output: { type: 'written' } },
+ *   { process: 2, invokedAt: 15, returnedAt: 20,
+ *     input: { type: 'read', key: 'x' }, output: { type: 'value', value: null } },
+ * ]);
+ * console.log(verdict.type); // not-linearizable
+ * ```
+ */
 export function check<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: History<Input, Output>,

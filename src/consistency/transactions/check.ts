@@ -88,7 +88,23 @@ export const nameOf = ({ type, order }: Anomaly): string => (order === 'data' ? 
 export const describeAnomaly = (anomaly: Anomaly): string =>
   `${nameOf(anomaly)}: ${anomaly.explanation.join(' ')}`;
 
-/** A history with an `append` is one of lists; `knowledge` is for registers. */
+/**
+ * Finds the isolation anomalies in a history of transactions. A history with an `append` is one of
+ * lists; `knowledge` is for registers.
+ *
+ * @group Start here
+ * @example
+ * ```ts
+ * import { checkTransactions, violations } from 'peerloom/consistency';
+ *
+ * const writeSkew = checkTransactions([
+ *   { id: 'Ana', status: 'ok', ops: [['r', 'y', null], ['w', 'x', 1]] },
+ *   { id: 'Bo', status: 'ok', ops: [['r', 'x', null], ['w', 'y', 1]] },
+ * ]);
+ * console.log(violations(writeSkew, 'snapshot-isolation').length); // 0
+ * console.log(violations(writeSkew, 'serializable')[0]?.type); // G2-item
+ * ```
+ */
 export function checkTransactions(
   history: readonly RecordedTransaction[],
   knowledge: VersionKnowledge = {},

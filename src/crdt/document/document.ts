@@ -56,6 +56,23 @@ export interface LocalEdit {
   readonly changes: (() => readonly LeafChange[]) | undefined;
 }
 
+/**
+ * Named values that several replicas edit at once. Each transaction gives a batch, and replicas that
+ * have applied the same batches are equal.
+ *
+ * @group Start here
+ * @example
+ * ```ts
+ * import { Document, logContext } from 'peerloom/crdt';
+ *
+ * const ana = new Document(logContext('a1'.repeat(16), Date.now));
+ * const bo = new Document(logContext('b0'.repeat(16), Date.now));
+ * ana.map('page').set('title', 'Regatta');
+ * bo.map('page').set('day', 'Sunday');
+ * for (const batch of ana.batchesSince(bo.version) ?? []) bo.apply(batch);
+ * console.log(bo.map('page').get('title'), bo.map('page').get('day')); // Regatta Sunday
+ * ```
+ */
 export class Document {
   readonly context: Context;
   /** The map of everything. The document's own methods of the same names are shortcuts to it. */

@@ -21,6 +21,31 @@ import { Placement } from './placement.ts';
 import { MemoryQuorumStorage, type StoredQuorum } from './storage.ts';
 import { memberOf, mergeVersions, nextVersion, siblingsMax, type Version } from './versions.ts';
 
+/**
+ * One member of a leaderless key-value store with read and write quorums, as in Dynamo. It does no I/O:
+ * each call returns effects, which the caller executes.
+ *
+ * @group Start here
+ * @example
+ * ```ts
+ * import { QuorumStore, quorumPresets, type QuorumEffect } from 'peerloom/replication';
+ *
+ * const clock = { monotonicMs: () => performance.now(), wallMs: Date.now };
+ * const members = [1, 2, 3];
+ * const stores = members.map(id => new QuorumStore({ id, members, clock, ...quorumPresets.balanced }));
+ * const store = (id: number) => stores[id - 1]!;
+ *
+ * // Member 3 gets no messages. The other two are a quorum.
+ * function run(id: number, effects: readonly QuorumEffect[]): void {
+ *   for (const effect of effects) {
+ *     if (effect.type === 'persist') run(id, store(id).persisted(effect.token));
+ *     if (effect.type === 'send' && effect.to !== 3) run(effect.to, store(effect.to).receive(id, effect.bytes));
+ *     if (effect.type === 'answered') console.log(effect.outcome.ok); // true
+ *   }
+ * }
+ * run(1, store(1).ask(0, { type: 'write', key: 'cart', value: Uint8Array.of(7) }));
+ * ```
+ */
 export class QuorumStore {
   readonly id: MemberId;
   readonly #host: Host;

@@ -48,7 +48,27 @@ function checkArguments(roomName: unknown, doc: Doc, options: Partial<ProviderOp
     throw new Error('this Y.Doc may hold updates that were set aside; after a reopen, use a new Y.Doc');
 }
 
-/** In place of y-webrtc's `WebrtcProvider`. What is stored is in `doc` when the constructor returns. */
+/**
+ * Stores and syncs a `Y.Doc` in a space, in place of y-webrtc's `WebrtcProvider`. What is stored is in
+ * `doc` when the constructor returns.
+ *
+ * @group Start here
+ * @example
+ * ```ts
+ * import { openSpace } from 'peerloom/space';
+ * import { PeerloomProvider } from 'peerloom/yjs';
+ * import * as Y from 'yjs';
+ *
+ * const space = await openSpace();
+ * const { doc } = new PeerloomProvider('notes', new Y.Doc(), { space });
+ * doc.getText('body').insert(0, 'Hello');
+ * await space.close();
+ *
+ * const reopened = await openSpace({ link: space.link });
+ * const provider = new PeerloomProvider('notes', new Y.Doc(), { space: reopened });
+ * console.log(provider.doc.getText('body').toString()); // Hello
+ * ```
+ */
 export class PeerloomProvider {
   readonly roomName: string;
   readonly doc: Doc;

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { pathOf } from '../scripts/programs.mjs';
 import { freePort } from './server.ts';
 
-const manual = readFileSync(new URL('../signaling-server/README.md', import.meta.url), 'utf8');
+const manual = readFileSync(new URL('../docs/hosting.md', import.meta.url), 'utf8');
 /** The addresses that the manual tells hosts to deny, each `FIRST-LAST` or a single one. */
 export const deniedRanges: readonly string[] =
   /`--denied-peer-ip` for each of(.*?)\n- /s.exec(manual)?.[1]?.match(/(?<=`)[\da-f.:-]+(?=`)/g) ?? [];

@@ -19,8 +19,8 @@ const compilerOptions = {
   noEmit: true,
 };
 
-/** Copies `example` into a new folder. `packages` are linked from this checkout, so no network is needed. */
-export async function packedProject(example: string, packages: readonly string[]) {
+/** Copies any `example` into a new folder. `packages` are linked from this checkout, so no network is needed. */
+export async function packedProject(example: string | undefined, packages: readonly string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'peerloom-project-'));
   const [packed, root] = [join(folder, 'packed'), join(folder, 'project')];
   await copyOrBuild(join(packed, 'dist-lib'), () => buildLibraries(packed));
@@ -34,7 +34,8 @@ export async function packedProject(example: string, packages: readonly string[]
   // npm runs `prepare` in spite of --ignore-scripts.
   npm('pkg delete scripts', packed);
   const tarball = npm('pack', packed);
-  cpSync(join(ROOT, 'examples', example), root, { recursive: true });
+  mkdirSync(root);
+  if (example !== undefined) cpSync(join(ROOT, 'examples', example), root, { recursive: true });
   writeFileSync(join(root, 'package.json'), '{ "type": "module" }');
   writeFileSync(join(root, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
   npm(`install --offline --omit=optional ../packed/${tarball}`, root);

@@ -5,6 +5,8 @@ import { posix } from 'node:path';
 import { micromark } from 'micromark';
 import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
 import { expect, test } from 'vitest';
+import { listedPages } from '../manual/contents.mjs';
+import manifest from '../package.json' with { type: 'json' };
 import { ROOT } from './run.mjs';
 
 const GENERATED = /^(?:\..*|node_modules|dist.*|screenshots|test-results)$/;
@@ -80,4 +82,21 @@ test('the checks find a missing file, heading and path', () => {
 
 test.each([...pages, 'NOTICE'])('%s', page => {
   expect([...brokenLinks(page, read(page)), ...brokenPaths(page, read(page))]).toEqual([]);
+});
+
+test('every page of docs/ is in exactly one sidebar of the site', () => {
+  const inDocs = (all: string[]): string[] => all.filter(page => page.startsWith('docs/')).sort();
+  expect(inDocs(listedPages())).toEqual(inDocs(pages));
+});
+
+test.each(['docs/adr', 'docs/protocols'])('the index of %s lists all its pages', folder => {
+  const index = read(`${folder}/README.md`);
+  const names = filesIn(folder).map(page => posix.basename(page));
+  expect(names.filter(name => !index.includes(`(${name})`))).toEqual(['README.md']);
+});
+
+test('the changelog and every command that installs the package name this version', () => {
+  const named = pages.flatMap(page => captured(read(page), /peerloom-([\d.]+)\.tgz/g));
+  expect(new Set(named)).toEqual(new Set([manifest.version]));
+  expect(captured(read('CHANGELOG.md'), /^## ([\d.]+)/gm)[0]).toBe(manifest.version);
 });

@@ -1,14 +1,14 @@
 /**
  * `npm run package`: packs what is committed and installs it as people do, each time in an empty
  * folder: from the file, from a git address, and by the lines of the Dockerfile. Then two browsers
- * write a page on each. It takes many minutes, and the network.
+ * write a page on each. It also follows the developers' guide. It takes many minutes, and the network.
  *
  *     --node PROGRAM    install and run with this Node too, from the file; may be repeated
- *     --only WORD       only what has this word in its name: file, git, docker
+ *     --only WORD       only what has this word in its name: file, git, docker, guide
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, relative, sep } from 'node:path';
 import process from 'node:process';
@@ -63,6 +63,13 @@ function checkSize(modules) {
     );
 }
 
+/** Only a real build of the package writes the API reference. */
+function checkReference(modules) {
+  for (const page of ['reference.md', 'reference/peerloom.space.md'])
+    if (!existsSync(join(modules, 'peerloom', 'dist-lib', page)))
+      throw new Error(`The package lacks dist-lib/${page}.`);
+}
+
 /** What people do with it, by the command that starts it. */
 async function play(command, env = {}) {
   const args = ['test', '--config', 'scripts/package/package.config.ts'];
@@ -84,7 +91,7 @@ function waysOf({ clone, folder, nodes }) {
     return join(folder, name);
   };
   const emptyFolder = name => {
-    mkdirSync(join(folder, name));
+    (existsSync, mkdirSync(join(folder, name)));
     return join(folder, name);
   };
   const fromFile = (node, at) => [
@@ -94,6 +101,7 @@ function waysOf({ clone, folder, nodes }) {
       const here = emptyFolder(`file-${at}`);
       await does(here, node, 'npm', 'install', '-g', '--prefix', here, file);
       checkSize(join(here, 'lib', 'node_modules'));
+      checkReference(join(here, 'lib', 'node_modules'));
       say(`peerloom ${(await does(here, node, join(here, 'bin', 'peerloom'), '--version')).trim()}`);
       await play([node, join(here, 'bin', 'peerloom')]);
     },
@@ -102,6 +110,7 @@ function waysOf({ clone, folder, nodes }) {
     const here = emptyFolder('git');
     await does(here, process.execPath, 'npm', 'install', `git+file://${clone}`);
     checkSize(join(here, 'node_modules'));
+    checkReference(join(here, 'node_modules'));
     await play([join(here, 'node_modules', '.bin', 'peerloom')]);
   };
   const asInDocker = async () => {
@@ -109,8 +118,17 @@ function waysOf({ clone, folder, nodes }) {
     const command = cmd.map(word => (word.endsWith('.mjs') ? join(workdir, word) : word));
     await play(command, { ...env, PEERLOOM_HEALTHCHECK: JSON.stringify(healthcheck) });
   };
+  const byTheGuide = async () => {
+    const env = { PEERLOOM_TARBALL: await (packing ??= pack()) };
+    const { ok } = await run(binOf('@playwright/test', 'playwright'), ['test', 'developers-guide'], {
+      shown: true,
+      env,
+    });
+    if (!ok) throw new Error('The guide does not give what it says.');
+  };
   return [
     ...nodes.map(fromFile),
+    ['as the guide for developers says', byTheGuide],
     ['from a git address', fromGit],
     ['by the lines of the Dockerfile, as docker does', asInDocker],
   ];
@@ -123,7 +141,7 @@ async function main() {
   for (let flag = left.shift(); flag !== undefined; flag = left.shift()) {
     const value = left.shift();
     if (value === undefined || !['--node', '--only'].includes(flag))
-      throw new Error('npm run package -- [--node PROGRAM]… [--only file|git|docker]');
+      throw new Error('npm run package -- [--node PROGRAM]… [--only file|git|docker|guide]');
     if (flag === '--node') nodes.push(value);
     else only = value;
   }

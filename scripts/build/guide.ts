@@ -13,14 +13,21 @@ table { border-collapse: collapse }
 th, td { padding: 6px 12px 6px 0; border-bottom: 1px solid var(--line); text-align: left; vertical-align: top }
 a { color: var(--thread) }`;
 
+/** The app has neither the manual's other pages, which the last section lists, nor its pictures. */
+function textOnly(markdown: string): string {
+  return markdown
+    .replace(/\n## More\n.*/s, '')
+    .replace(/^(?:!\[|<img ).*/gm, '')
+    .replace(/\[([^\]]+)\]\(\.[^)]+\)/g, '$1');
+}
+
 export const guide: Plugin = {
   name: 'peerloom-guide',
   apply: 'build',
   generateBundle: {
     order: 'post',
     handler(_options, bundle) {
-      // Its last section links to pages that only the repository has.
-      const [markdown = ''] = readFileSync('docs/guides/groups.md', 'utf8').split('\n## More\n');
+      const markdown = textOnly(readFileSync('docs/guides/groups.md', 'utf8'));
       const sheets = [
         ...Object.keys(bundle).filter(name => /^assets\/(?:first|shell)-.*\.css$/.test(name)),
         this.getFileName(this.emitFile({ type: 'asset', name: 'guide.css', source: styles })),

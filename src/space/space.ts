@@ -210,7 +210,7 @@ export class Space {
     return this.runtime.locks;
   }
 
-  /** Files of any kind, kept on several devices (docs/files.md). */
+  /** Files of any kind, kept on several devices (docs/library-files.md). */
   get files(): Files {
     this.#preload('files');
     return this.#files;
@@ -235,7 +235,7 @@ export class Space {
     return this.#store;
   }
 
-  /** Where changes wait for devices that are not online (docs/mailbox.md). */
+  /** Where changes wait for devices that are not online (docs/library-mailbox.md). */
   get mailbox(): Mailbox {
     const mailbox = this.#mailbox;
     if (mailbox === undefined) throw new TypeError('space.mailbox needs openSpace({ mailbox: true })');
@@ -298,7 +298,8 @@ export class Space {
 
   /**
    * Makes every device drop the signatures inside packs, which are most of a long history's bytes.
-   * Versions without packs must then update. Rejects unless this device founded the space.
+   * Versions without packs must then update. Rejects unless this device founded the space, or is an
+   * admin that has signed a lock.
    */
   async compact(): Promise<void> {
     return (await this.runtime.history()).compact();

@@ -1,7 +1,7 @@
 /**
  * Everything that opening a space has to wait for: the device's keys, a slot, the disk, and for a
  * guest the way to others. It is little code with long waits. So the page asks for it first, and
- * the screens and engines load meanwhile (docs/adr/0024-asked-ahead.md).
+ * the screens and engines load meanwhile (docs/adr/0019-after-the-first-frame.md).
  */
 import type { SpaceKeys, SpaceLink } from '../../base/space-keys.ts';
 import type { SpaceId } from '../../base/ids.ts';

@@ -2,7 +2,7 @@
  * What a replica needs of documents of named values: all kinds of values and their bytes, and the
  * states of texts. It is a port and not an import, because a page that only writes text needs none
  * of it before its caret is there. The app loads it beside the editor
- * (docs/adr/0014-document-engine.md).
+ * (docs/adr/0019-after-the-first-frame.md).
  *
  * Each document has its own counter, since its versions must name what it knows and nothing else.
  * So its first counter is written before its batch, and a section uses none of the log's counters.

@@ -28,11 +28,12 @@ import { memberOf, mergeVersions, nextVersion, siblingsMax, type Version } from 
  * @group Start here
  * @example
  * ```ts
- * import { QuorumStore, quorumPresets, type QuorumEffect } from 'peerloom/replication';
+ * import { MemoryQuorumStorage, QuorumStore, quorumPresets, type QuorumEffect } from 'peerloom/replication';
  *
  * const clock = { monotonicMs: () => performance.now(), wallMs: Date.now };
  * const members = [1, 2, 3];
- * const stores = members.map(id => new QuorumStore({ id, members, clock, ...quorumPresets.balanced }));
+ * const config = { members, clock, ...quorumPresets.balanced };
+ * const stores = members.map(id => new QuorumStore({ ...config, id }, new MemoryQuorumStorage()));
  * const store = (id: number) => stores[id - 1]!;
  *
  * // Member 3 gets no messages. The other two are a quorum.

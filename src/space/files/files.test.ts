@@ -24,7 +24,7 @@ async function folderOfFiles(device: string): Promise<string> {
 
 test('the manual shows the example as it is, and it runs', { tags: 'rest' }, async () => {
   const example = await readFile(join(root, 'examples/files.ts'), 'utf8');
-  expect(await readFile(join(root, 'docs/files.md'), 'utf8')).toContain(example);
+  expect(await readFile(join(root, 'docs/library-files.md'), 'utf8')).toContain(example);
   expect(await runExample('files.ts', ...signaling())).toBe('The boat is ours in May.\n');
 });
 

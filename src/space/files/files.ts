@@ -1,4 +1,4 @@
-/** `space.files`: files of any kind, kept on several devices. See docs/files.md. */
+/** `space.files`: files of any kind, kept on several devices. See docs/library-files.md. */
 import { fileBytesMax } from '../../blobs/layout.ts';
 import type { FilePolicy } from '../../blobs/placement.ts';
 import { fileIdIn } from './address.ts';

@@ -28,7 +28,6 @@ const app = await Application.bootstrapWithPlugins(
     skipErrorChecking: true,
     disableSources: true,
     excludeExternals: true,
-    externalPattern: ['**/node_modules/{typescript,@types}/**'],
     excludeInternal: true,
     excludeProtected: true,
     hidePageHeader: true,
@@ -52,8 +51,8 @@ rmSync(tsconfig);
 // TypeDoc names a module after its file. Readers know it by what they import.
 app.converter.on(Converter.EVENT_CREATE_DECLARATION, (context, reflection) => {
   if (reflection.kind !== ReflectionKind.Module) return;
-  const [source] = context.getSymbolFromReflection(reflection).declarations;
-  reflection.name = titles.get(resolve(source.fileName));
+  const source = context.getSymbolFromReflection(reflection)?.declarations[0];
+  if (source !== undefined) reflection.name = titles.get(resolve(source.fileName));
 });
 
 const project = await app.convert();

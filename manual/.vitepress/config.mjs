@@ -69,6 +69,8 @@ export default defineConfig({
       provider: 'local',
       options: {
         detailedView: true,
+        _render: (source, env, markdown) =>
+          env.relativePath.includes('unexported-types') ? '' : markdown.render(source, env),
         miniSearch: {
           searchOptions: {
             combineWith: 'AND',

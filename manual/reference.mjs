@@ -30,6 +30,10 @@ const app = await Application.bootstrapWithPlugins(
     excludeExternals: true,
     excludeInternal: true,
     excludeProtected: true,
+    // Headings repeat, and renderers number them differently. So links go to anchors of their own.
+    useHTMLAnchors: true,
+    anchorPrefix: 'api-',
+    sort: ['kind', 'alphabetical'],
     hidePageHeader: true,
     hideBreadcrumbs: true,
     useCodeBlocks: true,

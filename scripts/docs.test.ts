@@ -29,12 +29,19 @@ const pages = onDisk.filter(file => file.endsWith('.md'));
 
 const exists = (path: string): boolean => existsSync(posix.join(ROOT, path));
 const read = (path: string): string => readFileSync(posix.join(ROOT, path), 'utf8');
-const htmlOf = (markdown: string): string =>
-  micromark(markdown, {
-    allowDangerousHtml: true,
-    extensions: [gfmTable()],
-    htmlExtensions: [gfmTableHtml()],
-  });
+/** A page is asked for again by every link to one of its headings. */
+const htmlByMarkdown = new Map<string, string>();
+function htmlOf(markdown: string): string {
+  const html =
+    htmlByMarkdown.get(markdown) ??
+    micromark(markdown, {
+      allowDangerousHtml: true,
+      extensions: [gfmTable()],
+      htmlExtensions: [gfmTableHtml()],
+    });
+  htmlByMarkdown.set(markdown, html);
+  return html;
+}
 const captured = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].map(([, first = '']) => first);
 

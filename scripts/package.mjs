@@ -128,7 +128,7 @@ function waysOf({ clone, folder, nodes }) {
   };
   return [
     ...nodes.map(fromFile),
-    ['as the guide for developers says', byTheGuide],
+    ['from the tarball, as the guide for developers says', byTheGuide],
     ['from a git address', fromGit],
     ['by the lines of the Dockerfile, as docker does', asInDocker],
   ];

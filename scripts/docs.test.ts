@@ -5,6 +5,8 @@ import { posix } from 'node:path';
 import { micromark } from 'micromark';
 import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
 import { expect, test } from 'vitest';
+import { listedPages } from '../manual/contents.mjs';
+import manifest from '../package.json' with { type: 'json' };
 import { ROOT } from './run.mjs';
 
 const GENERATED = /^(?:\..*|node_modules|dist.*|screenshots|test-results)$/;
@@ -27,12 +29,19 @@ const pages = onDisk.filter(file => file.endsWith('.md'));
 
 const exists = (path: string): boolean => existsSync(posix.join(ROOT, path));
 const read = (path: string): string => readFileSync(posix.join(ROOT, path), 'utf8');
-const htmlOf = (markdown: string): string =>
-  micromark(markdown, {
-    allowDangerousHtml: true,
-    extensions: [gfmTable()],
-    htmlExtensions: [gfmTableHtml()],
-  });
+/** A page is asked for again by every link to one of its headings. */
+const htmlByMarkdown = new Map<string, string>();
+function htmlOf(markdown: string): string {
+  const html =
+    htmlByMarkdown.get(markdown) ??
+    micromark(markdown, {
+      allowDangerousHtml: true,
+      extensions: [gfmTable()],
+      htmlExtensions: [gfmTableHtml()],
+    });
+  htmlByMarkdown.set(markdown, html);
+  return html;
+}
 const captured = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].map(([, first = '']) => first);
 
@@ -80,4 +89,21 @@ test('the checks find a missing file, heading and path', () => {
 
 test.each([...pages, 'NOTICE'])('%s', page => {
   expect([...brokenLinks(page, read(page)), ...brokenPaths(page, read(page))]).toEqual([]);
+});
+
+test('every page of docs/ is in exactly one sidebar of the site', () => {
+  const inDocs = (all: string[]): string[] => all.filter(page => page.startsWith('docs/')).sort();
+  expect(inDocs(listedPages())).toEqual(inDocs(pages));
+});
+
+test.each(['docs/adr', 'docs/protocols'])('the index of %s lists all its pages', folder => {
+  const index = read(`${folder}/README.md`);
+  const names = filesIn(folder).map(page => posix.basename(page));
+  expect(names.filter(name => !index.includes(`(${name})`))).toEqual(['README.md']);
+});
+
+test('the changelog and every command that installs the package name this version', () => {
+  const named = pages.flatMap(page => captured(read(page), /peerloom-([\d.]+)\.tgz/g));
+  expect(new Set(named)).toEqual(new Set([manifest.version]));
+  expect(captured(read('CHANGELOG.md'), /^## ([\d.]+)/gm)[0]).toBe(manifest.version);
 });

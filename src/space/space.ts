@@ -47,7 +47,12 @@ export interface SyncOptions extends WaitOptions {
 /** Changes of status are gathered for this long: nobody can read words that change more often. */
 const statusSoonMs = 60;
 
+/**
+ * An open space: this device's copy of its documents, and the links to its other members. `openSpace`
+ * returns it.
+ */
 export class Space {
+  /** Who is here, with their names, colours and transient states. */
   readonly presence: Presence;
   /** Transient messages to one peer or all. */
   readonly messages: Messages;
@@ -205,7 +210,7 @@ export class Space {
     return this.runtime.locks;
   }
 
-  /** Files of any kind, kept on several devices (docs/files.md). */
+  /** Files of any kind, kept on several devices (docs/library-files.md). */
   get files(): Files {
     this.#preload('files');
     return this.#files;
@@ -230,7 +235,7 @@ export class Space {
     return this.#store;
   }
 
-  /** Where changes wait for devices that are not online (docs/mailbox.md). */
+  /** Where changes wait for devices that are not online (docs/library-mailbox.md). */
   get mailbox(): Mailbox {
     const mailbox = this.#mailbox;
     if (mailbox === undefined) throw new TypeError('space.mailbox needs openSpace({ mailbox: true })');
@@ -266,7 +271,10 @@ export class Space {
     throw new SpaceClosed();
   }
 
-  /** Resolves once `status.synced` is true. Rejects with `SpaceClosed`, or with the signal's reason. */
+  /**
+   * Resolves once `status.synced` is true or, with `mailbox: true`, once this copy has all that the
+   * mailbox holds. Rejects with `SpaceClosed`, or with the signal's reason.
+   */
   async whenSynced({ mailbox = false, signal }: SyncOptions = {}): Promise<void> {
     if (mailbox && this.#mailbox === undefined)
       throw new TypeError("whenSynced({ mailbox: true }) needs openSpace({ mailbox: true }), or 'if-on'");
@@ -275,7 +283,8 @@ export class Space {
 
   /**
    * Resolves once other devices have stored all edits that this device has made so far. Rejects with
-   * `DeliveryFailure`, `SpaceClosed` or the signal's reason. For the bytes of a file, use its `kept()`.
+   * `DeliveryFailure` if the device is `removed` or `must-reopen`, with `SpaceClosed`, or with the
+   * signal's reason. For the bytes of a file, use its `kept()`.
    */
   async whenDelivered({ devices = 1, mailbox = false, signal }: DeliveryOptions = {}): Promise<void> {
     if (!Number.isInteger(devices) || devices < 1)
@@ -289,7 +298,8 @@ export class Space {
 
   /**
    * Makes every device drop the signatures inside packs, which are most of a long history's bytes.
-   * Versions without packs must then update. Rejects unless this device founded the space.
+   * Versions without packs must then update. Rejects unless this device founded the space, or is an
+   * admin that has signed a lock.
    */
   async compact(): Promise<void> {
     return (await this.runtime.history()).compact();

@@ -91,7 +91,7 @@ function waysOf({ clone, folder, nodes }) {
     return join(folder, name);
   };
   const emptyFolder = name => {
-    (existsSync, mkdirSync(join(folder, name)));
+    mkdirSync(join(folder, name));
     return join(folder, name);
   };
   const fromFile = (node, at) => [

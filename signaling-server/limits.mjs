@@ -42,10 +42,10 @@ const limits = {
   upgradesBurst: 256,
   upgradesPerSecond: 16,
   /**
-   * Requests per address: a first visit makes up to 250, most of them for the offline copy, and a
+   * Requests per address: a first visit makes up to 350, most of them for the offline copy, and a
    * hundred people may come at the same time.
    */
-  requestsBurst: 25_000,
+  requestsBurst: 35_000,
   requestsPerSecond: 100,
   /**
    * Bytes of messages per socket, where each message counts as 1 KiB at least. A newcomer to a full

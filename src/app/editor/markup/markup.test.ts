@@ -178,3 +178,7 @@ test('a table that is inserted in code goes below it', () => {
   editor.view.dispatch(insertTable(editor.view.state));
   expect(page.text()).toMatch(/^```\na\n```\n\n\|/);
 });
+
+test('bold words that are pasted beside bold words in a cell stay bold', async () => {
+  expect(await afterKeys('| A |\n| - |\n| **b**‸ |', '{Mod-a}{cut}{paste}{paste}')).toContain('| **bb** |');
+});

@@ -218,7 +218,7 @@ class CellEditor {
     if (selection.anchor !== anchor || selection.head !== head) this.#dispatch({ selection });
   }
 
-  #write(): void {
+  #write(userEvent = 'input.type.cell'): void {
     const view = this.#view;
     this.#cells.clear();
     if (/[\S\n]/.test(this.#input.value)) this.#claimRow();
@@ -246,7 +246,7 @@ class CellEditor {
       changes: held.map(own),
       text: mapped.apply(view.state.doc.slice(range.from, range.to)).toString(),
     };
-    this.#dispatch({ changes, selection: this.#selection(range.from), userEvent: 'input.type.cell' });
+    this.#dispatch({ changes, selection: this.#selection(range.from), userEvent });
     // A filter of the editor may have written something else, such as an escape.
     const written = caretCell(view.state) && markdownOfCell(view.state.doc, cell);
     if (written !== (this.#held?.text ?? text) || fieldText(text).trim() !== this.#input.value.trim())
@@ -296,7 +296,8 @@ class CellEditor {
   #type(text: string): void {
     const input = this.#input;
     input.setRangeText(text, input.selectionStart, input.selectionEnd, 'end');
-    this.#write();
+    // Pasted delimiters belong to each other. Taken as typed, they would pair with those beside the caret.
+    this.#write(/^[*_~]|[*_~]$/.test(text) ? 'input.paste' : undefined);
   }
 
   #key(event: KeyboardEvent): void {

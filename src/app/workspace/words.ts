@@ -19,7 +19,7 @@ export const words = {
     board: 'Board',
     poll: 'Poll',
     bookings: 'Bookings',
-    recover: 'Had spaces on another device? Bring them here',
+    recover: 'Have documents on another device? Bring them here',
     lab: 'See how it works, in the Lab',
   },
 

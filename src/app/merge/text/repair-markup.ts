@@ -100,11 +100,10 @@ export function repairMarkup(
   const restored = restoreMarkup({ units, deleted, roles, survives });
   noteLostLinks(shown, roles, restored, repair);
   for (const change of changesTo(shown, restored, from)) {
-    repair.delete(shown.slice(change.from - from, change.to - from).filter(({ at }) => !leaving.has(at)));
+    const replaced = shown.slice(change.from - from, change.to - from).filter(({ at }) => !leaving.has(at));
     // A version that leaves the text keeps its place, on the line before a new break.
-    repair.insert(
-      change.insert.startsWith('\n') && leaving.has(change.to - 1) ? change.to : change.from,
-      change.insert,
-    );
+    const at = change.insert.startsWith('\n') && leaving.has(change.to - 1) ? change.to : change.from;
+    // By deletions if possible. Devices that each replaced doubled markup by a new copy would never come to rest.
+    repair.rewrite(replaced, change.insert, at);
   }
 }

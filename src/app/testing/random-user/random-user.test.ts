@@ -54,6 +54,7 @@ else {
   test('people who write together at random lose no word, and see none that nobody wrote', () =>
     expectSeeds(range(1, 3)));
   test('the same holds for 40 more seeds', { tags: 'rest' }, () => expectSeeds(range(4, 40)));
+  test('devices that all repair doubled markup come to rest', { tags: 'rest' }, () => expectSeeds([1698]));
   test.for(range(0, 20))('the same holds for hundred number %i of 2,000 seeds', { tags: 'slow' }, hundred =>
     expectSeeds(range(100 * hundred + 1, 100)),
   );

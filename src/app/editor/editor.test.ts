@@ -161,7 +161,7 @@ test('a box ticks by click and by Mod-Enter, and each tick is an edit of one cha
 test('a slash at the beginning of a line offers blocks, filters them, and leaves any other slash alone', async () => {
   const { page, editor, root } = open();
   const options = (): string[] =>
-    [...root.querySelectorAll('[role=option]')].map(option => option.textContent ?? '');
+    [...root.querySelectorAll('[role=option]')].map(option => option.textContent);
   editor.focus();
   await userEvent.keyboard('/');
   await eventually(() => expect(options().length).toBeGreaterThan(8));

@@ -26,17 +26,11 @@ import { rightToLeft } from './right-to-left.ts';
 import { markdownKeys } from './markdown-keys.ts';
 import { replaceText } from './replacements.ts';
 import { languageData, markdownParser } from './syntax/parser.ts';
-import { steadyParse } from './syntax/steady-parse.ts';
 import { markupFilter } from './markup/filter.ts';
 import { markupKeys } from './markup/keys.ts';
 import { boxOf } from './tasks.ts';
 
-export const language = new Language(
-  languageData,
-  markdownParser.configure({ wrap: steadyParse }),
-  [],
-  'markdown',
-);
+export const language = new Language(languageData, markdownParser, [], 'markdown');
 
 /** The line sets sizes (below): if a span grew, it would push its line apart. */
 const highlight = HighlightStyle.define([

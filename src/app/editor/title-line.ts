@@ -1,7 +1,9 @@
 /** Draws a page's first line as its title (page/title-line.ts). */
 import { syntaxTree } from '@codemirror/language';
 import { Decoration, EditorView } from '@codemirror/view';
-import { titleLineLengthMax } from '../page/title-line.ts';
+
+/** A longer first line is prose, and would fill a phone's screen. */
+export const titleLineLengthMax = 60;
 
 const title = Decoration.set(Decoration.line({ class: 'md-title' }).range(0));
 

@@ -1,7 +1,5 @@
 /** The first line names its page, so it is drawn as a title even without `#`. The text does not change. */
-
-/** A longer first line is prose, and would fill a phone's screen. */
-export const titleLineLengthMax = 60;
+import { titleLineLengthMax } from '../editor/title-line.ts';
 
 /** For the reading view: wraps the first line of a page's first block, if that is a short line of words. */
 export function markTitleLine(block: HTMLElement): void {

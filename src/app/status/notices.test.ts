@@ -95,7 +95,7 @@ test('“Back online” expires, and Review is then in the sidebar', { tags: 're
   await open();
   merge();
   await shows('are merged');
-  for (const [expire, ms] of timers.mock.calls) if (ms === goodNewsMs) (expire as () => void)();
+  for (const [expire, ms] of timers.mock.calls) if (ms === goodNewsMs) expire();
   await expect.element(page.getByText('are merged')).not.toBeInTheDocument();
   await button('Review').click();
   await button('Back to the page').click();

@@ -164,8 +164,9 @@ const typeBehindPrefix = EditorView.inputHandler.of((view, from, to, text) => {
   const line = view.state.doc.lineAt(from);
   const { head, empty } = view.state.selection.main;
   if (from !== to || !empty || /[#>\n]/.test(text) || view.compositionStarted) return false;
-  // A heading hides all blanks after its signs.
-  if (head !== line.from && view.state.sliceDoc(head - 1, head + 1) !== '  ') return false;
+  if (head > line.from + prefixOf(line.text).length) return false;
+  // The number of an item is the only part of a prefix that people edit.
+  if (/\d/.test(line.text.slice(0, head - line.from))) return false;
   const at = wordsFrom(view.state, line);
   if (head < line.from || at <= head) return false;
   view.dispatch({

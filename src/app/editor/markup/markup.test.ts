@@ -159,8 +159,10 @@ test('a word from an input method gets its style when the composition ends', asy
   await eventually(() => expect(page.text()).toBe('a **日本**'));
 });
 
-test('keys between the hidden blanks of a heading stay in order', async () => {
+test('keys in a hidden prefix go behind it, and stay in order', async () => {
   expect(await afterKeys('# ‸ **a**', '231')).toBe('#  231**a**');
+  editor.close();
+  expect(await afterKeys('- [‸ ] a', '231')).toBe('- [ ] 231a');
 });
 
 test('a cell stays open on a device that is too busy to parse in time', async () => {

@@ -12,6 +12,7 @@ import { tableEdges } from './table-edges.ts';
 import { marksInCells } from './cell-marks.ts';
 import { cellEditor } from './cell-editor.ts';
 
+/** @public Used through `load.editor`, which knip cannot follow. */
 export { titleLine } from '../title-line.ts';
 
 export { ImageShelf } from '../../images/image-shelf.ts';

@@ -5,6 +5,7 @@ import { addresses } from './addresses.ts';
 import { footnotes } from './footnotes.ts';
 import { findFrontMatter, frontMatter } from './front-matter.ts';
 import { innerBrackets } from './inner-brackets.ts';
+import { steadyParse } from './steady-parse.ts';
 
 export const languageData = defineLanguageFacet();
 
@@ -55,6 +56,8 @@ export const markdownParser = parser.configure([
   { props: [languageDataProp.add({ Document: languageData })] },
 ]);
 findFrontMatter(markdownParser);
+const createParse = markdownParser.createParse.bind(markdownParser);
+markdownParser.createParse = (...args) => steadyParse(createParse(...args));
 /** Every inline mark and address has one of these. Most cells of a table have none, and each key parses all cells. */
 export const inlineSign = /[\n\\`*_~[\]<&:@]|www\./i;
 const parseInline = markdownParser.parseInline.bind(markdownParser);

@@ -26,6 +26,7 @@ const patienceMs = 60_000;
 
 /** What gives an end its time, and carries its messages. */
 export interface Medium {
+  drop?(linkId: string): void;
   readonly nowMs: number;
   after(forMs: number, run: () => void): void;
   carry(from: End, lane: 'data' | 'control', bytes: Uint8Array, linkId: string): void;
@@ -85,7 +86,7 @@ export class End {
       send: (link, lane, bytes) => {
         line.carry(this, lane, bytes.slice(), link);
       },
-      drop: () => undefined,
+      drop: linkId => line.drop?.(linkId),
       dial: () => undefined,
       sign: (message, answer) => {
         soon(() => {

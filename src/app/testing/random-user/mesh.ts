@@ -8,6 +8,8 @@ interface Link {
   readonly delayMs: number;
 }
 
+const redialMs = 250;
+
 export class Mesh implements Medium {
   nowMs = 1000;
   readonly ends: readonly End[];
@@ -33,22 +35,34 @@ export class Mesh implements Medium {
 
   connect(end: End): void {
     if (this.#online.has(end)) return;
-    for (const other of this.#online) {
-      const linkId = String(this.#linksMade++);
-      const ends = [end, other];
-      this.#links.set(linkId, { ends, delayMs: 40 + ((this.#linksMade * 110) % 200) });
-      for (const { driver } of ends) driver.step({ type: 'link-up', linkId });
-    }
+    for (const other of this.#online) this.#link([end, other]);
     this.#online.add(end);
   }
 
   disconnect(end: End): void {
     this.#online.delete(end);
-    for (const [linkId, { ends }] of this.#links) {
-      if (!ends.includes(end)) continue;
-      this.#links.delete(linkId);
-      for (const { driver } of ends) driver.step({ type: 'link-down', linkId, reason: 'closed' });
-    }
+    for (const [linkId, { ends }] of this.#links) if (ends.includes(end)) this.#unlink(linkId);
+  }
+
+  /** A replica has given a link up. Like a real transport, this dials again. */
+  drop(linkId: string): void {
+    this.after(redialMs, () => {
+      const link = this.#links.get(linkId);
+      this.#unlink(linkId);
+      if (link !== undefined) this.#link(link.ends);
+    });
+  }
+
+  #link(ends: readonly End[]): void {
+    const linkId = String(this.#linksMade++);
+    this.#links.set(linkId, { ends, delayMs: 40 + ((this.#linksMade * 110) % 200) });
+    for (const { driver } of ends) driver.step({ type: 'link-up', linkId });
+  }
+
+  #unlink(linkId: string): void {
+    const ends = this.#links.get(linkId)?.ends ?? [];
+    this.#links.delete(linkId);
+    for (const { driver } of ends) driver.step({ type: 'link-down', linkId, reason: 'closed' });
   }
 
   /** Microtasks run after each event, as they would after a task. */

@@ -386,6 +386,8 @@ export class Club {
   /** Resolves with the link that Share shows. */
   async #share(member: Member, choice: number): Promise<string> {
     await member.visit();
+    // Share shows no link while two admins' locks are being merged.
+    if (member.runtime.locks.shareLink() === '') await this.#world.sleep(5000);
     const [{ runtime, mailbox, mailboxName }, saved] = [member, [...member.saved]];
     const link = runtime.locks.shareLink();
     await mailbox.sync();

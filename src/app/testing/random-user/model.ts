@@ -178,7 +178,7 @@ export class Model {
     for (const text of writes.split(/[\n\t]/))
       if (/[^\p{L} ]/u.test(text))
         this.#phrases.push({ text: text.trim(), isEdited: isCutByMarks(text.trim()) });
-    for (const read of [plain, withoutMarks]) {
+    for (const read of [plain, withoutMarks, (text: string) => withoutMarks(text.replaceAll('\\*', ' '))]) {
       const old = numbersIn(read(before.source));
       for (const number of numbersIn(read(after.source)))
         if (!old.includes(number)) this.#numbers.add(number);

@@ -39,7 +39,7 @@ test('keyboard: it opens, makes an offer and takes an answer without a pointer',
   await page.getByRole('button', { name: 'Share' }).click();
   await expectFocus(box('Invitation link'));
   await expect.element(page.getByText('Trouble connecting?')).toBeVisible();
-  await userEvent.keyboard('{Tab}{Tab}{Enter}{Tab}{Enter}');
+  await userEvent.keyboard('{Tab}{Tab}{Tab}{Enter}{Tab}{Enter}');
   await expect.element(box('Code to send')).toHaveValue('an offer');
   (box('Code they replied with').element() as HTMLElement).focus();
   await userEvent.keyboard('an answer{Tab}{Enter}');

@@ -164,7 +164,12 @@ const typeBehindPrefix = EditorView.inputHandler.of((view, from, to, text) => {
   const line = view.state.doc.lineAt(from);
   const { head, empty } = view.state.selection.main;
   if (from !== to || !empty || /[#>\n]/.test(text) || view.compositionStarted) return false;
-  if (head > line.from + prefixOf(line.text).length) return false;
+  // A sign that was just typed before a blank only looks like a prefix.
+  if (
+    head > line.from + prefixOf(line.text).length ||
+    (view.state.field(typing)?.to === head && head > line.from)
+  )
+    return false;
   // The number of an item is the only part of a prefix that people edit.
   if (/\d/.test(line.text.slice(0, head - line.from))) return false;
   const at = wordsFrom(view.state, line);

@@ -1,4 +1,6 @@
 /** One person's keys in a real editor. `‸` marks the caret, or both ends of the selection. */
+import { Compartment, StateEffect } from '@codemirror/state';
+import { Decoration, EditorView } from '@codemirror/view';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { cdp } from 'vitest/browser';
 import { eventually } from '../../testing/eventually.ts';
@@ -183,4 +185,20 @@ test('a table that is inserted in code goes below it', () => {
 
 test('bold words that are pasted beside bold words in a cell stay bold', async () => {
   expect(await afterKeys('| A |\n| - |\n| **b**‸ |', '{Mod-a}{cut}{paste}{paste}')).toContain('| **bb** |');
+});
+
+test('a cell keeps the keys, and a last space, when an update draws its table anew', async () => {
+  const page = open('A\n\n| B |\n| - |\n| c‸ |\n\nD');
+  const { view } = editor;
+  const redraw = new Compartment();
+  await type(' ');
+  const blurred = vi.fn();
+  view.contentDOM.querySelector('textarea')!.addEventListener('blur', blurred);
+  const tint = Decoration.set(Decoration.mark({ class: 'tint' }).range(0, view.state.doc.length));
+  view.dispatch({ effects: StateEffect.appendConfig.of(redraw.of(EditorView.decorations.of(tint))) });
+  await type('e ');
+  view.dispatch({ effects: redraw.reconfigure([]) });
+  await type('f');
+  expect(blurred).toHaveBeenCalled();
+  expect(page.text()).toContain('| c e f |');
 });

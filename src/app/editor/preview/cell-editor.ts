@@ -102,7 +102,12 @@ class CellEditor {
   updated(update: ViewUpdate): void {
     const { view, transactions } = update;
     const isReordered = update.state.field(ordersField) !== update.startState.field(ordersField);
-    if (this.#isWriting || (!update.docChanged && !update.selectionSet && !isReordered)) return;
+    if (this.#isWriting) return;
+    if (!update.docChanged && !update.selectionSet && !isReordered) {
+      // CodeMirror draws a table anew when a decoration around it changes, such as the tint of others' text.
+      if (this.#hadFocus && !this.#hasFocus) this.open();
+      return;
+    }
     const isRemote = transactions.every(one => one.annotation(Transaction.remote) === true);
     if (isRemote) this.#cells.follow(update.changes);
     else this.#cells.clear();
@@ -123,7 +128,9 @@ class CellEditor {
     if (!cell || !element || !range || readOnly) return false;
     const text = doc.sliceString(range.from, range.to);
     if (input.parentElement !== element) {
-      this.#close();
+      // If its table was drawn anew, the field keeps a space that is not in the text yet.
+      if (input.isConnected) this.#close();
+      this.#held = undefined;
       element.toggleAttribute('data-open', true);
       element.append(input);
     }

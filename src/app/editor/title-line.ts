@@ -7,6 +7,7 @@ export const titleLineLengthMax = 60;
 
 const title = Decoration.set(Decoration.line({ class: 'md-title' }).range(0));
 
+/** @public Used through `load.editor`, which knip cannot follow. */
 export const titleLine = EditorView.decorations.of(({ state }) => {
   const { text } = state.doc.line(1);
   if (state.doc.length === 0) return title;

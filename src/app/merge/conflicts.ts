@@ -15,6 +15,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { recordRestores } from '../tables/duplicates.ts';
 import { tidyPage } from '../tables/tidying.ts';
 import type { Replacement } from './text/replacements.ts';
+import { charactersOf } from './text/weave.ts';
 
 export { openConflicts, versionTexts, type Conflict, type ConflictVersion };
 
@@ -76,15 +77,7 @@ export function storeVersions(
         if (isShown === true)
           transaction.replace(at, at + (/[\ud800-\udbff]/.test(text.slice(at, at + 1)) ? 2 : 1));
       }
-      const characters = kept
-        .map(char => char.text)
-        .join('')
-        .matchAll(/[^]/gu);
-      transaction.restore(
-        [...characters].flatMap(({ index, 0: character }) =>
-          kept[index] ? [{ id: kept[index].id, text: character }] : [],
-        ),
-      );
+      transaction.restore(charactersOf(kept));
       recordRestores(transaction);
     }),
   );

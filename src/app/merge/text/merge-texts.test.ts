@@ -21,6 +21,7 @@ import { cellIn, tableIn, textsIn } from '../../editor/table-cells.ts';
 import * as tables from '../../editor/table-edits.ts';
 import { taskKeys } from '../../editor/tasks.ts';
 import type { PageSession } from '../../session/document-session.ts';
+import { joinDisplaced } from '../../tables/displaced-words.ts';
 import { revertEdit } from '../../tables/undo.ts';
 import { twoDevices } from '../../testing/two-devices.ts';
 import { openConflicts, resolveConflict } from '../conflicts.ts';
@@ -224,7 +225,7 @@ function expectSoundMerges(wanted: readonly Case[]): void {
   while (all.length > 0) {
     const cases = all.splice(0, 50);
     const { ana, ids, written, texts } = merge(cases);
-    const [conflicts, notices] = [openConflicts(ana), readReview(ana.catalogue.document)];
+    const [conflicts, notices] = [openConflicts(ana), joinDisplaced(ana, readReview(ana.catalogue.document))];
     for (const [at, [base, first, second]] of cases.entries()) {
       const marked = conflicts.filter(({ documentId }) => documentId === ids[at]);
       const offered = [
@@ -276,6 +277,8 @@ const onceBroken: readonly Case[] = [
   [prose, deleteLine('Paint'), correct('Paint', 'Pain5')],
   [prose, deleteLine('120'), correct('120', '125')],
   [prose, retype('Order', '150'), style('Order', 'Numbered list')],
+  [table, correct('b200', 'b208'), inTable('a200', 'delete row', tables.deleteRow)],
+  [table, correct('b200', 'b250'), inTable('b100', 'delete column', tables.deleteColumn)],
   [table, pasted, inTable('a100', 'delete column', tables.deleteColumn)],
   [table, pasted, inTable('a100', 'move column', tables.moveColumn(1))],
   [table, writtenBelow, inTable('c300', 'add row', tables.addRow(1), 'c800')],

@@ -15,6 +15,7 @@ import { closeSettledConflicts, storeVersions } from '../conflicts.ts';
 import { isRow } from '../../editor/markup/layout.ts';
 import { runsOf } from '../../editor/markup/roles.ts';
 import { authoredRoles } from './authored-roles.ts';
+import { quoteWholeWords } from './corrected-cells.ts';
 import { lineStartsIn } from './own-lines.ts';
 import { editsIn, weavesOf, type Weave } from './read-weaves.ts';
 import { repairMarkup } from './repair-markup.ts';
@@ -114,6 +115,7 @@ function apply(session: Session, documentId: DocumentId, weaves: readonly Weave[
   ].sort((a, b) => b.from - a.from);
   if (changes.length > 0) page.writeUntracked(changes);
   for (const replacement of found) storeVersions(session, documentId, replacement, deviceOf);
+  for (const { recent } of weaves) quoteWholeWords(session, documentId, recent);
   for (const { char, text } of repair.displaced) {
     session.catalogue.transact(catalogue =>
       addToReview(catalogue, {

@@ -4,6 +4,7 @@
  */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
+import type { KnownText } from '../../../crdt/text/deleted-text.ts';
 import type { TextOp } from '../../../crdt/text/messages.ts';
 import { knows, type Clock } from '../../../replica/log/concurrent-batches.ts';
 
@@ -47,6 +48,12 @@ export const viewOf = (chars: readonly Char[], version: Version): Char[] =>
 export const shownOf = (chars: readonly Char[]): Char[] => chars.filter(({ isShown }) => isShown);
 export const textOf = (chars: readonly Char[]): string => chars.map(({ text }) => text).join('');
 export const isBlank = ({ text }: Char): boolean => text.trim() === '';
+
+/** Joins the halves of surrogate pairs. */
+export const charactersOf = (chars: readonly Char[]): KnownText[] =>
+  [...textOf(chars).matchAll(/[^]/gu)].flatMap(({ index, 0: text }) =>
+    chars[index] ? [{ id: chars[index].id, text }] : [],
+  );
 
 /** In the order of delivery. */
 export const editsOf = (chars: readonly Char[]): Edit[] =>

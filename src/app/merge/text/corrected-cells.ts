@@ -1,0 +1,40 @@
+/**
+ * Tidying displaces only the letters that were typed into a deleted cell. Of "120" corrected to "125", Review would
+ * quote "5". The weave has the deleted letters, so the rest of the word is added from there.
+ */
+import type { DocumentId } from '../../../base/ids.ts';
+import { opKey } from '../../../crdt/context.ts';
+import { readReview } from '../../../workspace/model/review.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
+import { displacedIn, reviewDisplaced } from '../../tables/displaced-words.ts';
+import { after, areConcurrent, charactersOf, isBlank, isIn, split, type Char } from './weave.ts';
+
+/** The letters around `typed` that its author saw, and that were deleted only with their cell's `pipe`. */
+function restOfWord(cell: readonly Char[], pipe: Char, typed: Char): Char[] {
+  const deletions = pipe.deletedBy.filter(edit => areConcurrent(edit, typed.insertedBy));
+  const seen = cell.filter(char => isIn(after(typed.insertedBy), char));
+  const word = split(seen, isBlank).find(({ chars }) => chars.includes(typed))?.chars ?? [];
+  return word.filter(char => !char.isShown && char.deletedBy.every(edit => deletions.includes(edit)));
+}
+
+export function quoteWholeWords(session: SpaceSession, documentId: DocumentId, chars: readonly Char[]): void {
+  const entries = readReview(session.catalogue.document).filter(
+    ({ type, target }) => type === 'cell' && target.documentId === documentId,
+  );
+  if (entries.length === 0) return;
+  const text = session.pageOf(documentId).crdt();
+  const pipes = new Set(chars.filter((char, at) => char.text === '|' && chars[at - 1]?.text !== '\\'));
+  const places = new Map(
+    split(chars, char => pipes.has(char)).flatMap(part =>
+      part.chars.map(char => [opKey(char.id), { ...part, char }] as const),
+    ),
+  );
+  for (const entry of entries)
+    for (const { cell, pieces } of displacedIn(text, [entry])) {
+      const rest = [pieces[0], pieces.at(-1)].flatMap(piece => {
+        const place = piece && places.get(opKey(piece.id));
+        return place?.lead ? restOfWord(place.chars, place.lead, place.char) : [];
+      });
+      reviewDisplaced(session, documentId, [{ cell, pieces: charactersOf(rest) }], () => entry.author);
+    }
+}

@@ -10,6 +10,9 @@ import { shellLaunch, wholeLaunch } from './scripts/chromium.mjs';
 // Without a UTF-8 locale, Chromium on Linux leaves out files whose names are not ASCII.
 if (process.platform === 'linux') process.env.LANG ??= 'C.UTF-8';
 
+// Playwright sets FORCE_COLOR for its workers, and Node warns if NO_COLOR is set too.
+delete process.env.NO_COLOR;
+
 const whole = { name: 'chromium', use: { launchOptions: wholeLaunch() } };
 const shell = shellLaunch();
 const tagged = /@slow|@alone/;

@@ -110,7 +110,7 @@ try {
       changes,
       writers,
       runs: isLong ? 1 : runs,
-      isCompacted: isLong || values.compacted,
+      isCompacted: values.compacted,
       parts,
     };
     const text = await measurePeerloom(peerloom, plan, noteFor(subject), noteFor(subject, 'pasted once'));

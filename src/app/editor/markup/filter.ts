@@ -183,19 +183,15 @@ const typeBehindPrefix = EditorView.inputHandler.of((view, from, to, text) => {
   return true;
 });
 
-/** Joining lines, a browser clones their elements. CodeMirror would read those as new text, without their hidden markup. */
-const typeOverLines = EditorView.domEventHandlers({
+/**
+ * Replacing a selection, a browser clones the elements around it and gives them inline styles, which the page's
+ * policy forbids. CodeMirror would read the clones as new text, without their hidden markup.
+ */
+const typeOverSelection = EditorView.domEventHandlers({
   beforeinput({ inputType, data, isComposing }, view) {
     const { state } = view;
     const { from, to } = state.selection.main;
-    if (
-      inputType !== 'insertText' ||
-      !data ||
-      isComposing ||
-      state.readOnly ||
-      to <= state.doc.lineAt(from).to
-    )
-      return false;
+    if (inputType !== 'insertText' || !data || isComposing || state.readOnly || from === to) return false;
     const insertion = (): Transaction =>
       state.update(state.replaceSelection(data), { scrollIntoView: true, userEvent: 'input.type' });
     if (!state.facet(EditorView.inputHandler).some(handle => handle(view, from, to, data, insertion)))
@@ -208,7 +204,7 @@ export const markupFilter: Extension = [
   typing,
   endTypingOnLeave,
   typeBehindPrefix,
-  typeOverLines,
+  typeOverSelection,
   EditorState.transactionFilter.of(transaction => {
     const specs = complete(transaction);
     return specs.length > 0 ? [transaction, ...specs] : transaction;

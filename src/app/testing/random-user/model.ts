@@ -136,6 +136,10 @@ export class Model {
     const is = after.source + reviewOf(after);
     // Editing an unsettled value by hand decides against its other versions.
     const decided = deletes !== '' || reverts ? before.conflicts.flat().join() : '';
+    // Review may have quoted a deleted letter as part of someone else's word.
+    const isBack = (letter: string): boolean =>
+      countIn(is, letter) > countIn(was, letter) ||
+      countIn(after.source, letter) > countIn(before.source, letter);
     this.#copied += copies;
     for (const [letter, state] of this.#letters) {
       if (copies.includes(letter) && after.source.includes(letter)) {
@@ -146,7 +150,7 @@ export class Model {
         if ((deletes + decided).includes(letter) || (reverts && state.writers.has(device)))
           state.deleters.add(device);
         if (is.includes(letter)) state.isRestored = true;
-      } else if (reverts && countIn(is, letter) > countIn(was, letter) && state.deleters.delete(device)) {
+      } else if (reverts && isBack(letter) && state.deleters.delete(device)) {
         state.writers.add(device);
         state.isRestored = true;
       }

@@ -44,13 +44,29 @@ export class Conversion {
   /** What `#replay` has refused. */
   readonly #invalid: Change[] = [];
 
-  /** `batches`: those that count, of all generations. `digest` stands for the first of them. */
-  constructor(context: ConversionContext, batches: readonly Batch[], digest?: Digest) {
-    const { spaceId, generation, deviceKey, replicaId, wallMs } = (this.#context = context);
-    const isOld = (batch: Batch): boolean => generationOf(batch) < generation;
-    const log = (this.log = new BatchLog(nobleCrypto, {
-      isRoot: batch => batch.sequence === 0 && isOld(batch),
-    }));
+  /** `batches`: those that count, of all generations. `digest` stands for the first of them. For `inSlices`. */
+  static *of(
+    context: ConversionContext,
+    batches: readonly Batch[],
+    digest?: Digest,
+  ): Generator<void, Conversion> {
+    const conversion = new Conversion(context);
+    yield* conversion.#convert(batches, digest);
+    return conversion;
+  }
+
+  private constructor(context: ConversionContext) {
+    this.#context = context;
+    this.log = new BatchLog(nobleCrypto, { isRoot: batch => batch.sequence === 0 && this.#isOld(batch) });
+    this.merged = this.#newDocuments();
+  }
+
+  readonly #isOld = (batch: Batch): boolean => generationOf(batch) < this.#context.generation;
+
+  *#convert(batches: readonly Batch[], digest: Digest | undefined): Generator<void, void> {
+    const { spaceId, deviceKey, replicaId, wallMs, isUnverified } = this.#context;
+    const { log, merged } = this;
+    const isOld = this.#isOld;
     if (digest !== undefined) {
       for (const [name, { places, tail }] of digest.logs) log.resume(name, places, tail);
       log.delivered.useShelf(digest.shelf);
@@ -59,8 +75,7 @@ export class Conversion {
     const delivered: Batch[] = [];
     log.load([...batches, ...rivalsFor(batches, isOld)], batch => void delivered.push(batch));
     for (const { stamp } of delivered) this.stamps.observe(stamp, wallMs);
-    const [before, merged] = [this.#newDocuments(), (this.merged = this.#newDocuments())];
-    const current = this.#replay(
+    const current = yield* this.#replay(
       delivered.filter(batch => !isOld(batch)),
       merged,
     );
@@ -71,9 +86,9 @@ export class Conversion {
 
     // An old batch may have been written on top of a base.
     const everything = this.#newDocuments();
-    const renamed = (digest?.changes ?? [])
-      .filter(change => apply(everything, change))
-      .concat(delivered.flatMap(batch => this.#replay([batch], everything).filter(() => isOld(batch))));
+    const renamed = yield* applied(everything, digest?.changes ?? []);
+    for (const batch of delivered)
+      for (const change of yield* this.#replay([batch], everything)) if (isOld(batch)) renamed.push(change);
     const old =
       digest === undefined && ignoresForks(current, renamed, ends)
         ? delivered.filter(isOld).flatMap(batch => [...changesIn(batch, merged)])
@@ -82,21 +97,24 @@ export class Conversion {
     const late = batches.filter(batch => isOld(batch) && log.isWaiting(batch.id));
     late.sort((a, b) => compareHybridTime(a.stamp, b.stamp) || a.sequence - b.sequence);
     for (const batch of late) for (const change of changesIn(batch, merged)) old.push(change);
-    for (const change of old) apply(before, change);
+    const before = this.#newDocuments();
+    yield* applied(before, old);
 
-    const [lacking, refused] = [[] as Change[], new Set<Change>()];
+    const lacking: Change[] = [];
+    const refused = new Set<Change>();
     for (const change of old) {
       if (!isNew(change)) continue;
       if (apply(merged, change)) {
         lacking.push(change);
         ends.set(streamOf(change), change.end);
       } else refused.add(change);
+      yield;
     }
     const catalogueId = catalogueIdOf(nobleCrypto, spaceId);
     const changes = { old: byDocument(old), current: byDocument(current), lacking: byDocument(lacking) };
     if (current.length > 0) deleteCopies(merged, catalogueId, changes);
     while (merged.hasPending) this.deletions.push(merged.takePending());
-    this.#blank(changes.current, changes.lacking, catalogueId);
+    yield* this.#blank(changes.current, changes.lacking, catalogueId);
     if (lacking.some(isUnknown) || hasUnknownKind(merged.document(catalogueId))) this.isBlanked = false;
 
     const ownLogs = new Set(
@@ -107,7 +125,7 @@ export class Conversion {
     const isOwn = ({ carried }: Change): boolean => ownLogs.has(log.authorOf(carried.author));
     const sides = { before, merged, catalogueId, device: deviceIdOf(nobleCrypto, deviceKey) };
     offerHidden(sides, lacking.filter(isOwn));
-    const invalid = context.isUnverified === true ? this.#invalid : [];
+    const invalid = isUnverified === true ? this.#invalid : [];
     for (const change of invalid) refused.add(change);
     keepUnmerged(sides, old.concat(invalid).filter(isOwn), refused, replicaId as string as DocumentId);
   }
@@ -120,19 +138,21 @@ export class Conversion {
   }
 
   /** Returns the changes that were not refused. */
-  #replay(batches: readonly Batch[], documents: Documents): Change[] {
-    const applied: Change[] = [];
+  *#replay(batches: readonly Batch[], documents: Documents): Generator<void, Change[]> {
+    const accepted: Change[] = [];
     for (const batch of batches)
-      for (const change of changesIn(batch, documents, this.log))
-        (apply(documents, change) ? applied : this.#invalid).push(change);
-    return applied;
+      for (const change of changesIn(batch, documents, this.log)) {
+        (apply(documents, change) ? accepted : this.#invalid).push(change);
+        yield;
+      }
+    return accepted;
   }
 
-  #blank(
+  *#blank(
     current: Map<DocumentId, Change[]>,
     lacking: Map<DocumentId, Change[]>,
     catalogueId: DocumentId,
-  ): void {
+  ): Generator<void, void> {
     const { merged } = this;
     const deletions = byDocument(
       this.deletions.flatMap(body => ownChangesIn(body, this.#context.replicaId, merged)),
@@ -140,16 +160,31 @@ export class Conversion {
     for (const [id, changes] of lacking) {
       const [known = [], isListed] = [current.get(id), merged.document(catalogueId).map('documents').has(id)];
       const blanker = new Blanker(merged.text(id), merged.document(id), [...known, ...changes], isListed);
-      const blanked = joined(changes).map(change => blanker.blank(change));
+      const blanked: Change[] = [];
+      for (const change of joined(changes)) {
+        blanked.push(blanker.blank(change));
+        yield;
+      }
       // The old log is deleted for good, so a mistake here must not cost any content.
       const proof = this.#newDocuments();
+      const all = [...known, ...blanked, ...(deletions.get(id) ?? [])];
       const isFaithful =
-        [...known, ...blanked, ...(deletions.get(id) ?? [])].every(change => apply(proof, change)) &&
+        (yield* applied(proof, all)).length === all.length &&
         contentsOf(proof, id) === contentsOf(merged, id);
       this.isBlanked &&= isFaithful;
       this.carried.push((isFaithful ? blanked : changes).map(({ carried }) => carried));
     }
   }
+}
+
+/** Returns the changes that were not refused. */
+function* applied(documents: Documents, changes: readonly Change[]): Generator<void, Change[]> {
+  const accepted: Change[] = [];
+  for (const change of changes) {
+    if (apply(documents, change)) accepted.push(change);
+    yield;
+  }
+  return accepted;
 }
 
 function isUnknown(change: Change): boolean {

@@ -28,9 +28,6 @@ export interface Digest {
   readonly stamp: HybridTime;
 }
 
-/** The changes of one document are joined once there are this many. */
-const joinedAtOnce = 1024;
-
 /**
  * The disk without the packs that the digest stands for. Undefined if every batch must be read instead: the log
  * is short or damaged, or a fork is known, which renames operations. `progress`: from 0 to 1.
@@ -61,11 +58,12 @@ export async function readDigest(
   const records: Batch[] = [];
   const stamps = new HybridLogicalClock();
   const wallMs = platform.clock.wallMs();
-  const unjoined = new Map<DocumentId, Change[]>();
   /** By pack: how many of its batches were read. */
   const counts = new Map<string | undefined, number>();
   let done = 0;
   for await (const some of reader.stream(0, size)) {
+    // Single keys take much memory, so none are kept beyond one read.
+    const unjoined = new Map<DocumentId, Change[]>();
     for (const { batch, place } of some) {
       const { places = new Numbers(), tail } = logs.get(batch.replicaId) ?? {};
       places.push(place);
@@ -80,14 +78,14 @@ export async function readDigest(
         if (!apply(documents, change)) continue;
         const waiting = unjoined.get(change.carried.documentId) ?? [];
         unjoined.set(change.carried.documentId, waiting);
-        if (waiting.push(change) >= joinedAtOnce || boundaries.has(endOf(change)))
-          changes.push(...joined(waiting.splice(0)));
+        waiting.push(change);
+        if (boundaries.has(endOf(change))) changes.push(...joined(waiting.splice(0)));
       }
     }
+    for (const waiting of unjoined.values()) changes.push(...joined(waiting));
     done += some.length;
     progress(done / size);
   }
-  for (const waiting of unjoined.values()) changes.push(...joined(waiting));
   if (done < size || log.forked.size > 0) return undefined;
 
   // Numbers do not prove what a pack holds: another tab may have stored a branch that this one has not met.

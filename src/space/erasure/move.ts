@@ -26,6 +26,7 @@ import { pickedIncarnation, generationOf } from '../../sync/generation.ts';
 import { decodeList, encodeCarried, encodeList } from '../../sync/locks/carried.ts';
 import { rangesOf } from '../../sync/packs/key.ts';
 import { fileListIdOf } from '../files/list-id.ts';
+import { inSlices } from '../runtime/in-slices.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { Conversion } from './conversion.ts';
 import { type Digest, readDigest } from './digest.ts';
@@ -51,13 +52,13 @@ async function convertDisk(runtime: SpaceRuntime, generation: number, progress: 
   // A digest leaves out refused edits, which a guest of a false checkpoint must keep.
   if (streamed !== undefined && streamed.rest.stored.packs?.includes(unverifiedKey) !== true) {
     const disk = await judge(runtime, streamed.rest, streamed.digest);
-    const converted = convert(runtime, disk, generation);
+    const converted = await convert(runtime, disk, generation);
     // Otherwise the disk has a fork.
     if (!converted.conversion.log.isHoldingBack && converted.conversion.log.forked.size === 0)
       return { disk, ...converted };
   }
   const disk = await judge(runtime, await readLog(runtime.platform, runtime.keys));
-  return { disk, ...convert(runtime, disk, generation) };
+  return { disk, ...(await convert(runtime, disk, generation)) };
 }
 
 async function judge({ platform, replica, credentials }: SpaceRuntime, log: DiskLog, digest?: Digest) {
@@ -71,7 +72,7 @@ async function judge({ platform, replica, credentials }: SpaceRuntime, log: Disk
   return { ...log, gate, digest, counting: records.concat(gate?.open(rest) ?? rest) };
 }
 
-function convert(
+async function convert(
   { platform, spaceId }: SpaceRuntime,
   { counting, digest, stored }: Disk,
   generation: number,
@@ -87,7 +88,7 @@ function convert(
     randomBytes(4).reduce((sum, byte) => 256 * sum + byte),
   );
   const replicaId = replicaIdOf(nobleCrypto, deviceKey, spaceId, disk.slot, incarnation);
-  const conversion = new Conversion(
+  const steps = Conversion.of(
     {
       spaceId,
       generation,
@@ -99,7 +100,7 @@ function convert(
     counting,
     digest,
   );
-  return { conversion, writer: { spaceId, replicaId, incarnation } };
+  return { conversion: await inSlices(platform, steps), writer: { spaceId, replicaId, incarnation } };
 }
 
 /** A dry run (ERASE1). */

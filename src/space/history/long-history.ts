@@ -22,6 +22,7 @@ import { span } from '../../sync/numbers.ts';
 import { type Range, signaturesKeyOf } from '../../sync/packs/key.ts';
 import { itemsOf, type Item, type TakenPack } from '../../sync/packs/items.ts';
 import type { Platform } from '../runtime/platform.ts';
+import { inSlices } from '../runtime/in-slices.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until, within } from '../until.ts';
 import { compact, dropSignatures, hasFormerFounderCompacted, isFounder, isRecordOf } from './compaction.ts';
@@ -415,6 +416,9 @@ export class LongHistory implements History {
     const places = this.log.slice(span(building.count, Math.min(count, building.count + this.unit)));
     await this.#context.idle();
     for (const { id } of await this.log.read(places)) building.tree.add(id);
+    // Whoever finds the tree complete asks for its root at once.
+    if (building.count + places.length === count)
+      await inSlices(this.#context.runtime.platform, building.tree.hashInSteps());
     building.count += places.length;
     return true;
   }

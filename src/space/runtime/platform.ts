@@ -120,6 +120,8 @@ export interface Scheduler {
   /** Present on battery-powered platforms, where distant deadlines also wait for the next tick. */
   readonly setSlowTicks?: (isSlow: boolean) => void;
   readonly idle: (run: () => void) => void;
+  /** For work that somebody waits for, on platforms where `idle` may take long. */
+  readonly nextTask?: (run: () => void) => void;
   /** Lets the user's input overtake incoming data. Tasks run in order; `now` runs all that wait. */
   readonly turns?: { soon(task: () => void): void; now(): void } | undefined;
 }

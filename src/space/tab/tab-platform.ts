@@ -15,7 +15,7 @@ import { closedWell, wasClosedWell } from './closed-well.ts';
 import type { Courier } from './courier.ts';
 import { waitForSlot, type Slot } from './slot.ts';
 import { Verifying } from './verifying.ts';
-import { whenIdle } from './when-idle.ts';
+import { nextTask, whenIdle } from './when-idle.ts';
 
 /** The caller has read these already, since the app does that while its other code loads. */
 export interface TabStorage {
@@ -71,6 +71,7 @@ export async function openTabPlatform(
         startTicks: tick => courier.onTick(tick),
         setSlowTicks: isSlow => courier.setSlow(isSlow),
         idle: whenIdle,
+        nextTask,
         turns,
       },
     },

@@ -12,3 +12,14 @@ export function whenIdle(run: () => void): void {
   if ('requestIdleCallback' in window) requestIdleCallback(run, { timeout: patienceMs });
   else setTimeout(run, pauseMs);
 }
+
+/** A hidden tab delays timers and idle callbacks, but not messages. */
+export function nextTask(run: () => void): void {
+  const { port1, port2 } = new MessageChannel();
+  port1.addEventListener('message', () => {
+    port1.close();
+    run();
+  });
+  port1.start();
+  port2.postMessage(undefined);
+}

@@ -1,0 +1,18 @@
+import type { Platform } from './platform.ts';
+
+const sliceMs = 30;
+
+/** Runs a long computation, which yields wherever it can be interrupted, without keeping a page from drawing. */
+export async function inSlices<Result>(
+  { clock, scheduler }: Pick<Platform, 'clock' | 'scheduler'>,
+  steps: Generator<void, Result>,
+): Promise<Result> {
+  let startMs = clock.monotonicMs();
+  for (;;) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+    if (clock.monotonicMs() - startMs < sliceMs) continue;
+    await new Promise<void>(resolve => (scheduler.nextTask ?? scheduler.idle)(resolve));
+    startMs = clock.monotonicMs();
+  }
+}

@@ -140,7 +140,10 @@ function stands(tree: RunTree, a: Atom, b: Atom): boolean {
 }
 
 /** `range`, split at the ends of runs. Unknown characters are left out. */
-function runsOf(tree: RunTree, { target, length }: IdRange): readonly (IdRange & { readonly run: number })[] {
+export function runsOf(
+  tree: RunTree,
+  { target, length }: IdRange,
+): readonly (IdRange & { readonly run: number })[] {
   const found: (IdRange & { readonly run: number })[] = [];
   const agent = tree.agents.get(target.replicaId);
   const end = target.counter + length;

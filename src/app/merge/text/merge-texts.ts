@@ -16,6 +16,7 @@ import { isRow } from '../../editor/markup/layout.ts';
 import { runsOf } from '../../editor/markup/roles.ts';
 import { authoredRoles } from './authored-roles.ts';
 import { quoteWholeWords } from './corrected-cells.ts';
+import { isReadingInserts } from './older-inserts.ts';
 import { lineStartsIn } from './own-lines.ts';
 import { editsIn, weavesOf, type Weave } from './read-weaves.ts';
 import { repairMarkup } from './repair-markup.ts';
@@ -132,6 +133,7 @@ function apply(session: Session, documentId: DocumentId, weaves: readonly Weave[
 /** `window`: from `windowOf`. False if it has to be called again later, and has changed nothing. */
 export function mergeTexts(session: Session, window: Batches, isFirst: boolean): boolean {
   const { replica } = session;
+  if (isReadingInserts(replica)) return false;
   const batches = widened(isFirst ? window.slice(-firstBatchesMax) : window, replica);
   let history: ReturnType<typeof editsIn> | undefined;
   const historyOf = (id: DocumentId) =>

@@ -10,6 +10,9 @@ type Fetched = Map<string, TextOp | null | 'reading'>;
 
 const fetchedBy = new WeakMap<Replica, Fetched>();
 
+export const isReadingInserts = (replica: Replica): boolean =>
+  [...(fetchedBy.get(replica)?.values() ?? [])].includes('reading');
+
 /** The operations that inserted these characters. Undefined while they are being read. */
 export function olderInserts(replica: Replica, ids: readonly OpId[]): Iterable<TextOp> | undefined {
   const fetched: Fetched = fetchedBy.get(replica) ?? new Map<string, never>();

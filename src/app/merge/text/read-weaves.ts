@@ -2,6 +2,7 @@
 import { Text as Lines } from '@codemirror/state';
 import type { DocumentId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
+import { runsOf } from '../../../crdt/text/deleted-text.ts';
 import type { TextOp } from '../../../crdt/text/messages.ts';
 import type { Text } from '../../../crdt/text/text.ts';
 import { clocksOf } from '../../../replica/log/concurrent-batches.ts';
@@ -19,13 +20,25 @@ export type Log = Replica;
 /** A longer run of edited lines is left as it merged. */
 const weaveUnitsMax = 100_000;
 
+/** Reading the letters of a larger deletion back could mean reading a page's whole history. */
+const deletedUnitsMax = 20_000;
+
+const deletionsIn = (ops: readonly TextOp[]) => ops.filter(op => op.type === 'delete');
+
+/** What a large deletion took counts as deleted before all edits that are looked at. */
+const withoutLargeDeletion = (ops: readonly TextOp[]): readonly TextOp[] =>
+  deletionsIn(ops).reduce((sum, { length }) => sum + length, 0) > deletedUnitsMax
+    ? ops.filter(({ type }) => type !== 'delete')
+    : ops;
+
 export function editsIn(window: Batches, log: Log): ReadonlyMap<DocumentId, readonly Edit[]> {
   const texts = new Map<DocumentId, Edit[]>();
   const clocks = clocksOf(window);
   for (const [order, batch] of window.entries())
     for (const [documentId, ops] of textOpsIn(batch, log)) {
       const [edits, clock] = [texts.get(documentId) ?? [], clocks[order]];
-      if (clock !== undefined) edits.push({ replicaId: batch.replicaId, clock, order, ops });
+      if (clock !== undefined)
+        edits.push({ replicaId: batch.replicaId, clock, order, ops: withoutLargeDeletion(ops) });
       texts.set(documentId, edits);
     }
   return texts;
@@ -117,12 +130,22 @@ export interface Weave {
   readonly recent: readonly Char[];
 }
 
-function charsIn({ tree }: Text, whole: string, { from, to }: Stretch): Char[] {
+/** The runs of which these edits deleted something. */
+function runsDeletedBy({ tree }: Text, edits: readonly Edit[]): Set<number> {
+  const runs = new Set<number>();
+  for (const deletion of edits.flatMap(({ ops }) => deletionsIn(ops)))
+    for (const { run } of runsOf(tree, deletion)) runs.add(run);
+  return runs;
+}
+
+/** It leaves out tombstones that are not in the runs `deleted`, of which an old page has millions. */
+function charsIn({ tree }: Text, whole: string, { from, to }: Stretch, deleted: ReadonlySet<number>): Char[] {
   const chars: Char[] = [];
   let run = from === 0 ? tree.blocks.nextOf(0) : tree.blocks.locate(from - 1);
   for (let at = tree.blocks.startOf(run); run >= 0 && at <= to; run = tree.blocks.nextOf(run)) {
     const visible = tree.runs.visible[run] ?? 0;
     const isShown = visible > 0;
+    if (!isShown && !deleted.has(run)) continue;
     const last = Math.min(tree.runs.length[run] ?? 0, isShown ? to - at : weaveUnitsMax);
     for (let offset = Math.max(0, from - at); offset < last; offset++)
       chars.push({
@@ -197,20 +220,21 @@ export function weavesOf(
     .flatMap(region => [...region.edits])
     .reduce((least, { order }) => Math.min(least, order), Infinity);
   const since = rounds.find(round => round.some(({ order }) => order === first))?.[0]?.order ?? first;
+  const deleted = runsDeletedBy(text, [...history(), ...edits]);
   // A restored passage is read as a whole, which takes in the tombstones that it stands for.
   let bare = regionsOf(text, whole, [...suspects, ...history().filter(isUndo)])
     .flatMap(wide => {
       const inside = regions.filter(({ from, to }) => wide.from <= from && to <= wide.to);
       return inside.length > 0 && wide.to - wide.from <= weaveUnitsMax ? wide : inside;
     })
-    .map(region => charsIn(text, whole, region));
+    .map(region => charsIn(text, whole, region, deleted));
   let all = woven(bare, history(), log);
   // A deleted fence had its partner anywhere on the page.
   if (
     whole.length <= weaveUnitsMax &&
     /```|~~~/.test(textOf(all.weaves.flat().filter(({ isShown }) => !isShown)))
   ) {
-    bare = [charsIn(text, whole, { from: 0, to: whole.length })];
+    bare = [charsIn(text, whole, { from: 0, to: whole.length }, deleted)];
     all = woven(bare, history(), log);
   }
   const recent = woven(

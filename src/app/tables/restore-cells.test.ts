@@ -1,6 +1,6 @@
 /** Review and History for tables, on two real replicas. */
 import { EditorState } from '@codemirror/state';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import { ordered, tableOrders } from '../../space/tables/order.ts';
 import { asMarkdown } from '../documents/page/content.ts';
@@ -63,6 +63,22 @@ test.each(Object.entries({ row: deleteRow, column: deleteColumn, table: deleteTa
     expect([asMarkdown(bo, id), entriesFor(ana)]).toEqual([costs.replace('120', '150 paid'), []]);
   },
 );
+
+test('[TABLE5] Restore reads further back if the deletion is older than the recent history', async () => {
+  const { ana, bo, meet } = shared();
+  run(ana, deleteRow);
+  overtype(bo, '150');
+  meet();
+  const { history } = ana.pageOf(id);
+  await history.read();
+  vi.spyOn(history, 'start', 'get').mockReturnValue(9000);
+  const unknown = vi.spyOn(history, 'deletedWith').mockReturnValue([]);
+  vi.spyOn(history, 'read').mockImplementation(async extent => {
+    if (extent === 'more') unknown.mockRestore();
+  });
+  await restoreDisplaced(ana, entriesFor(ana)[0]!);
+  expect(asMarkdown(ana, id)).toBe(costs.replace('120', '150'));
+});
 
 test('one competing value is stored, and the export has both, also after a move and the loser’s undo', () => {
   const { ana, bo, meet } = shared();

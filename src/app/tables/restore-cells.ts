@@ -11,6 +11,7 @@ import {
   type Pipe,
 } from '../../space/tables/labels.ts';
 import type { ReviewEntry } from '../../workspace/model/review.ts';
+import type { PageSession } from '../session/document-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { compareIds, displacedIn, reviewDisplaced, wordsOf } from './displaced-words.ts';
 import { recordRestores } from './duplicates.ts';
@@ -86,14 +87,25 @@ function restoreWords(transaction: TextTransaction, displaced: Displaced, wasSho
   recordRestores(transaction);
 }
 
+/** Tombstones have no text, so the rest of a row comes from the log. This reads back as far as its deletion. */
+async function readDeletions(page: PageSession, parts: readonly ReviewEntry[]): Promise<void> {
+  const { history } = page;
+  const cells = new Set(displacedIn(page.crdt(), parts).map(({ cell }) => cellKey(cell)));
+  const deleted = [...new LabelledTables(page.crdt()).tables.values()]
+    .flat()
+    .filter(pipe => !pipe.isShown && cells.has(cellKey(pipe)));
+  await history.read();
+  while (history.start > 0 && deleted.some(({ id }) => history.deletedWith(id).length === 0))
+    await history.read('more');
+}
+
 export async function restoreDisplaced(
   session: SpaceSession,
   { target: { documentId }, parts = [] }: ReviewEntry,
 ): Promise<void> {
   if (documentId === undefined) return;
   const page = session.pageOf(documentId);
-  // Tombstones have no text, so the rest of the row comes from the log.
-  await page.history.read('all');
+  await readDeletions(page, parts);
   const deletedWith: DeletedWith = id => page.history.deletedWith(id);
   const left: Displaced[] = [];
   page.transact(transaction =>

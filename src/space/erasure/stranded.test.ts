@@ -154,3 +154,22 @@ for (const away of ['', 'away'])
       await scene.expectHealed();
     },
   );
+
+test('[READ1] a member that has heard of an erasure does not read the erased history into memory', () => {
+  const scene = new Scene();
+  const { ana, bo, world } = scene;
+  return world.run(async () => {
+    await ana.open();
+    bo.invite(ana.runtime.locks.shareLink());
+    const { driver } = await bo.open();
+    await scene.type(ana, 'a'.repeat(150));
+    const answers = new Set<boolean>();
+    driver.subscribe(() => {
+      const { replica } = driver;
+      if (replica.gate?.isBehind && replica.delivered.heldFrom > 0) answers.add(replica.readFurther());
+    });
+    await ana.runtime.locks.eraseHistory('Ana');
+    await world.sleep(12_000);
+    expect([...answers]).toEqual([false]);
+  });
+});

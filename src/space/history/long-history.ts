@@ -279,6 +279,8 @@ export class LongHistory implements History {
 
   readFurther(): boolean {
     if (this.promised !== undefined) return true;
+    // A new generation builds on nothing, so a search for where it parted would read all that is about to be erased.
+    if (this.port.config.gate?.isBehind === true) return false;
     const { heldFrom, length } = this.port.log.delivered;
     const limit = Math.max(0, length - recalledBatchesMax);
     if (heldFrom <= limit || this.#jobs?.context.isOpen === false) return false;

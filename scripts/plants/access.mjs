@@ -30,6 +30,13 @@ export const erasurePlants = [
 
 /** These need a refusal, a forgery or a rare order of events. The tests that carry the rule's number find them. */
 export const rulePlants = [
+  plant(
+    'MAIL13',
+    'key-without-lock',
+    'a device whose log lacks its lock promises guests everything',
+    'src/space/services/mailbox.ts',
+    [' || lacksLock', ''],
+  ),
   plant('LOCK25', 'anybody-is-admin', 'any writer’s lock counts', 'src/sync/locks/access.ts', [
     'adminsIn(one).includes(authority)',
     'true',

@@ -6,9 +6,10 @@ import { planted } from '../sim/bundle.mjs';
 import { erasurePlants, rulePlants } from './access.mjs';
 import { testFit, testFound } from './suite.mjs';
 
+const testsByRule = { LOCK: 'recovery/recovery', ERASE: 'erasure/erasure', MAIL: 'services/mailbox' };
+
 /** The errors of the tests of a bug's rule, with the bug planted. */
 async function errorsWith(plant) {
-  const folder = plant.rule.startsWith('LOCK') ? 'recovery' : 'erasure';
   const transform = (code, id) => (id.endsWith(plant.file) ? planted(code, plant.file, plant) : undefined);
   const { exitCode } = process;
   const vitest = await startVitest(
@@ -16,7 +17,7 @@ async function errorsWith(plant) {
     [],
     {
       ...{ root: ROOT, config: false, watch: false, reporters: [{}], bail: 1, testTimeout: 0 },
-      include: [`src/space/${folder}/${folder}.test.ts`],
+      include: [`src/space/${testsByRule[plant.rule.replace(/\d+$/, '')]}.test.ts`],
       testNamePattern: `\\[${plant.rule}\\]`,
       tags: [{ name: 'rest' }, { name: 'slow' }],
     },

@@ -66,7 +66,7 @@ export const lockPlants = [
   ),
   plant(
     'lock4-cut-by-number',
-    5,
+    66,
     'a removed log counts up to a number, not up to an id',
     aside,
     [

@@ -32,7 +32,7 @@ export const packPlants = [
   plant(
     'PACK3',
     'unproven-run-stored',
-    3,
+    8,
     'a pack is stored with the runs that nobody could verify',
     history('intake'),
     ['if (pack !== undefined) batch.pack = pack;', ''],
@@ -67,7 +67,7 @@ export const packPlants = [
   plant(
     'PACK6',
     'later-packs-skipped',
-    1,
+    27,
     'a pack that reaches beyond the checkpoint is not read',
     history('open'),
     ['from + count > (beyond?.clock.get(replicaId) ?? 0)', 'beyond === undefined'],

@@ -39,10 +39,6 @@ export const yearPlants = [
     'exchange?.isIncomplete === true ||',
     '',
   ]),
-  plant('key-without-lock', 309, 'a device whose log lacks its lock promises guests everything', MAILBOX, [
-    ' || lacksLock',
-    '',
-  ]),
   plant(
     'parts-not-withdrawn',
     1,

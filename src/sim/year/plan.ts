@@ -73,7 +73,7 @@ export function settingsOf(seed: string): YearSettings {
     erases: choose('erases', false, true),
     hasGuests: choose('hasGuests', false, true),
     diskStallMs: choose('diskStallMs', 10, 40, 150),
-    loadMs: choose('loadMs', 20, 1000, 2000, 3000),
+    loadMs: choose('loadMs', 20, 1000, 1500, 3000),
   };
 }
 

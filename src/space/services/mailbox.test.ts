@@ -61,6 +61,23 @@ test('[MAIL13] the others learn that a full mailbox lacks changes, until these a
     expect([bo.page.text(), bo.promises.canClose]).toEqual(['#refused', true]);
   }));
 
+test('[MAIL13] a device that has the new key, but not what the lock builds on, promises guests nothing', () =>
+  inClub(async ({ ana, bo }, world) => {
+    const earlier = ana.mailboxName;
+    world.host.isDown = true;
+    ana.append('unsent');
+    await keepOnly(world, ana, bo);
+    world.host.isDown = false;
+    await ana.mailbox.sync();
+    await ana.runtime.close();
+    for (const name of world.host.folder.keys()) if (name !== earlier) world.host.folder.delete(name);
+    await bo.visit();
+    await world.sleep(10_000);
+    expect([bo.mailboxName, bo.page.text()]).toEqual([ana.mailboxName, '#']);
+    expect(await bo.mailbox.sync()).toMatchObject({ isIncomplete: true });
+    expect(bo.promises.canClose).toBe(false);
+  }));
+
 test('[MAIL14] a device does not empty a mailbox that others use', () =>
   inClub(async ({ ana }, world) => {
     const before = world.host.partsOf(ana.mailboxName);

@@ -34,6 +34,8 @@ export class Exchange {
   readonly #ports: MailboxPorts;
   readonly #log: Log;
   readonly #keys: MailboxKeys;
+  /** From the lock parts that this fetch has read so far. */
+  readonly #lockRecords: Uint8Array[] = [];
   readonly #inventory: Inventory;
   readonly #uploader: Uploader;
   readonly archive: Archive;
@@ -77,6 +79,22 @@ export class Exchange {
   // ── Fetching ──────────────────────────────────────────────────────────────────────────────────────────────
 
   *fetch(isVisit: boolean): Steps<MailboxFailure | undefined> {
+    const failure = yield* this.#fetchPages(isVisit);
+    if (this.#lockRecords.length === 0) return failure;
+    // Some lock parts did not come. Those that did still count.
+    yield* this.#hearLocks();
+    return (yield* wait(this.#ports.isKeyCurrent())) ? failure : 'locked';
+  }
+
+  /**
+   * All lock parts are heard together: a stolen founder's lock alone would be
+   * followed at once, although the owner's offer is in the next part (LOCK38).
+   */
+  *#hearLocks(): Steps<void> {
+    if (this.#lockRecords.length > 0) yield* wait(this.#ports.hearLocks(this.#lockRecords.splice(0)));
+  }
+
+  *#fetchPages(isVisit: boolean): Steps<MailboxFailure | undefined> {
     const { token } = this.#keys;
     /** Their bytes did not match their ids. The next fetch asks for them again. */
     const damaged = new Set<string>();
@@ -98,6 +116,7 @@ export class Exchange {
         else damaged.add(part.id);
       }
       const locks = this.parts.filter(({ isLock }) => isLock);
+      if (!locks.some(isUnread)) yield* this.#hearLocks();
       if (locks.length > 0 && !(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
       const leading = this.parts.filter(part => (part.isLock || mayBeListing(part)) && isUnread(part));
       if (leading.some(mayBeListing)) this.#ports.expectPacks?.();
@@ -123,7 +142,7 @@ export class Exchange {
     const { device, batches, clock } = yield* openPart(this.#ports, this.#keys, owner, bytes);
     const listing = decodeListing(batches[0] ?? new Uint8Array());
     if (isLock && batches.length === 0 && clock !== undefined) this.#overflows.set(id, { device, clock });
-    else if (isLock) yield* wait(this.#ports.hearLocks(batches));
+    else if (isLock) this.#lockRecords.push(...batches);
     else if (listing.ok) this.#inventory.listings.set(id, listing.value);
     else {
       const decoded = batches.map(batch => decodeBatch(this.#ports.crypto, batch));

@@ -88,11 +88,13 @@ export class Handover {
     const reply = yield* wait(
       this.#ports.request({ type: 'fetch', token: keys.token, isVisit: false, wantsBytes: true, known }),
     );
+    const records: Uint8Array[] = [];
     for (const { id, owner, isLock, bytes } of reply.type === 'parts' ? reply.parts : []) {
       if (bytes === undefined || !isLock) continue;
       this.#readLocks.add(id);
-      yield* wait(this.#ports.hearLocks((yield* openPart(this.#ports, keys, owner, bytes)).batches));
+      records.push(...(yield* openPart(this.#ports, keys, owner, bytes)).batches);
     }
+    if (records.length > 0) yield* wait(this.#ports.hearLocks(records));
   }
 
   *#leaveIn(

@@ -239,6 +239,25 @@ test.each([false, true])(
     })(),
 );
 
+test(
+  '[LOCK38] the owner’s offer counts although the mailbox lists the thief’s lock before it',
+  story(async scene => {
+    const { world, ana, bo } = scene;
+    const next = await reported(scene);
+    await ana.openAll();
+    await ana.remove(clubOn(ana), [next.deviceId]);
+    await ana.close();
+    const isThiefs = (owner: string) => Number(world.host.uploaders.get(owner) === ana.name);
+    world.host.intercept = async (_request, _address, serve) => {
+      const answer = await serve();
+      if (answer.type !== 'parts') return answer;
+      return { ...answer, parts: answer.parts.toSorted((a, b) => isThiefs(b.owner) - isThiefs(a.owner)) };
+    };
+    await bo.openAll();
+    expect(locksOn(bo).state.offer).toMatchObject({ deviceId: next.deviceId, isByAdmin: true });
+  }),
+);
+
 test.each([false, true])(
   '[LOCK37] [LOCK38] an admin’s offer stops all content, also after a restart and a lock by the thief (locked: %s)',
   rest,

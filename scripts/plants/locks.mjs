@@ -81,10 +81,11 @@ export const lockPlants = [
   ),
   plant(
     'lock5-removed-listed-again',
-    1,
+    9,
     'the next lock lists every device that has a log',
     'src/replica/locks/new-lock.ts',
     [' && gate?.mayWrite(body.deviceKey) !== false', ''],
+    [' || replica.gate?.mayWrite(key) === false', '', 'src/space/locks/log-ends.ts'],
   ),
   plant(
     'lock5-links-stay-open',

@@ -39,14 +39,14 @@ test('undo takes back what one wrote oneself, after others have written around i
   await bo.page.keyboard.press('ControlOrMeta+Home');
   await bo.type('Bo was here.\n');
   await bo.append(' And bread.');
-  await ana.shows('Bo was here.\n# Plan\n\nThe ferry leaves at nine. Bring rope. And bread.');
+  await ana.shows('# Bo was here.\nPlan\n\nThe ferry leaves at nine. Bring rope. And bread.');
   await ana.page.keyboard.press('ControlOrMeta+z');
-  await ana.shows('Bo was here.\n# Plan\n\nThe ferry leaves at nine. And bread.');
-  await bo.shows('Bo was here.\n# Plan\n\nThe ferry leaves at nine. And bread.');
+  await ana.shows('# Bo was here.\nPlan\n\nThe ferry leaves at nine. And bread.');
+  await bo.shows('# Bo was here.\nPlan\n\nThe ferry leaves at nine. And bread.');
   await bo.append(' Or cake.');
   await expect(ana.editor).toContainText('Or cake.');
   await ana.page.keyboard.press('ControlOrMeta+Shift+Z');
-  const all = 'Bo was here.\n# Plan\n\nThe ferry leaves at nine. Bring rope. And bread. Or cake.';
+  const all = '# Bo was here.\nPlan\n\nThe ferry leaves at nine. Bring rope. And bread. Or cake.';
   await ana.shows(all);
   await bo.shows(all);
   // Bo's own undo is of what Bo wrote.

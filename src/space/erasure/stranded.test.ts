@@ -166,7 +166,7 @@ test('[READ1] a member that has heard of an erasure does not read the erased his
     const answers = new Set<boolean>();
     driver.subscribe(() => {
       const { replica } = driver;
-      if (replica.gate?.isBehind && replica.delivered.heldFrom > 0) answers.add(replica.readFurther());
+      if (replica.gate?.isBehind && replica.delivered.heldFrom) answers.add(replica.readFurther());
     });
     await ana.runtime.locks.eraseHistory('Ana');
     await world.sleep(12_000);

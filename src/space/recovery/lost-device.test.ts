@@ -444,3 +444,17 @@ test('the two versions of a printed code are told apart', () => {
     1, 2,
   ]);
 });
+
+test(
+  '[LOCK32] a device that was away takes the code that a recovered device has made meanwhile',
+  rest,
+  story(async ({ world, ana }) => {
+    await ana.makeCode();
+    const third = await ana.makeCode();
+    await visit(ana);
+    const next = await recovered(world, third);
+    const latest = await next.makeCode();
+    await visit(next, ana, next, ana);
+    for (const { person } of [ana, next]) expect(person.record.current?.key).toEqual(latest.key);
+  }),
+);

@@ -180,6 +180,11 @@ export class PersonService implements Service {
       );
     const isPaired = (device: PublicKey): boolean =>
       personsIn(locks).persons.pairedWith(deviceOf(self)).includes(deviceOf(device));
+    // A recovered device may have replaced the code before this one came online.
+    const wasValidFor = (device: PublicKey, key: RecordedCode['key']): boolean => {
+      const enders = new Set(locks.codes.endersOf(key));
+      return !locks.codes.isEnded(key) || (enders.size === 1 && enders.has(device));
+    };
     return (
       unknown
         // Anybody can register a code of version 1, but version 1.0 gave it only to the devices that it paired.
@@ -187,7 +192,7 @@ export class PersonService implements Service {
           ({ key, device, anchor }) =>
             locks.codes.mayWrite(device) &&
             (anchor
-              ? anchor.isDirect && key.signingKey === current?.key.signingKey && !locks.codes.isEnded(key)
+              ? anchor.isDirect && key.signingKey === current?.key.signingKey && wasValidFor(device, key)
               : isPaired(device)),
         )
         .map(({ device }) => device)

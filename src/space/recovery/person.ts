@@ -29,6 +29,7 @@ export class Person {
   readonly device: Device;
   readonly key: PublicKey;
   readonly #kind: DeviceKind;
+  readonly #clock: Platform['clock'];
   readonly #store: PersonStore;
   #shelf: readonly SpaceId[] = [];
   #read:
@@ -44,6 +45,7 @@ export class Person {
     this.device = platform.device;
     this.key = toHex(platform.device.deviceKey);
     this.#kind = ownKind(platform);
+    this.#clock = platform.clock;
     this.#store = store;
   }
 
@@ -145,23 +147,26 @@ export class Person {
       ]);
   }
 
-  /** Makes this the current code, or leaves the person without one. */
+  /**
+   * Makes this the current code, or leaves the person without one. Choices are numbered from the time on, since a
+   * recovered device does not know how many the other devices have made.
+   */
   async choose(
     code: Pick<RecordedCode, 'key' | 'version'> | undefined,
     signed: readonly string[] = [],
+    numberMin = Math.floor(this.#clock.wallMs()),
   ): Promise<void> {
-    await this.#say(
-      [{ type: 'code', key: code?.key, version: code?.version, number: this.record.nextNumber('code') }],
-      signed,
-    );
+    const number = Math.max(numberMin, this.record.nextNumber('code'));
+    await this.#say([{ type: 'code', key: code?.key, version: code?.version, number }], signed);
   }
 
   /** For a code that was just made, or entered. Only now can it sign. */
-  async adopt(code: RecoveryCode): Promise<void> {
+  async adopt(code: RecoveryCode, numberMin?: number): Promise<void> {
     const devices = [this.key, ...this.record.devices.flatMap(({ key, isLost }) => (isLost ? [] : key))];
     await this.choose(
       code,
       code.version === 1 ? [] : await Promise.all(devices.map(key => signMine(code, code.key, key))),
+      numberMin,
     );
   }
 
@@ -171,7 +176,8 @@ export class Person {
     const earlier = codes
       .all()
       .filter(({ key, device }) => key.signingKey === code.key.signingKey && codes.mayWrite(device));
-    if (!this.record.codes.some(({ key }) => codeIdOf(key) === codeIdOf(code.key))) await this.adopt(code);
+    // Entering a code must not outrank a later code that another device has made.
+    if (!this.record.codes.some(({ key }) => codeIdOf(key) === codeIdOf(code.key))) await this.adopt(code, 0);
     await this.addDevices(earlier.flatMap(({ device, anchor }) => (anchor ? device : [])));
   }
 

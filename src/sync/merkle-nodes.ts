@@ -278,3 +278,10 @@ export function digitAt(hex: string, n: number): number {
   const code = hex.charCodeAt(n);
   return code < 0x3a ? code - 0x30 : code - 0x57;
 }
+
+/** Computes the hashes that are missing, one packed node a step. A million keys take seconds. */
+export function* hashInSteps(node: Subtree): Generator<void, void> {
+  if (node instanceof Inner) for (const child of node.children()) if (child) yield* hashInSteps(child);
+  node.hash();
+  yield;
+}

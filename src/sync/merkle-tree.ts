@@ -61,13 +61,6 @@ export class MerkleTree {
     return this.#root.keys();
   }
 
-  /** Computes the hashes that are missing, a few hundred keys a step. A million keys take seconds. */
-  *hashInSteps(node: Subtree = this.#root): Generator<void, void> {
-    if (node instanceof Inner) for (const child of node.children()) if (child) yield* this.hashInSteps(child);
-    node.hash();
-    yield;
-  }
-
   /** The first `length` bytes of each key, ascending, in one piece. */
   beginnings(length: number): Uint8Array {
     const bytes = new Uint8Array(this.size * length);

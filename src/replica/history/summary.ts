@@ -8,6 +8,7 @@
 import { equalBytes, fromHex } from '../../base/bytes.ts';
 import { stateHash } from '../../clocks/state-hash.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import { hashInSteps } from '../../sync/merkle-nodes.ts';
 import { MerkleTree } from '../../sync/merkle-tree.ts';
 import { rangesOf } from '../../sync/packs/key.ts';
 import type { HistoryPort } from './history-port.ts';
@@ -70,6 +71,10 @@ export class Summary implements DiskSummary {
     if (!this.#context.isReceiving()) this.building ??= { tree: new MerkleTree(config.crypto), count: 0 };
     this.#treeUsedMs = config.clock.monotonicMs();
     return this.building?.count === this.count ? this.building.tree : undefined;
+  }
+
+  *hashTree(): Generator<void, void> {
+    if (this.building) yield* hashInSteps(this.building.tree.root);
   }
 
   tick(nowMs: number): void {

@@ -22,7 +22,6 @@ import { span } from '../../sync/numbers.ts';
 import { type Range, signaturesKeyOf } from '../../sync/packs/key.ts';
 import { itemsOf, type Item, type TakenPack } from '../../sync/packs/items.ts';
 import type { Platform } from '../runtime/platform.ts';
-import { hashInSteps } from '../../sync/merkle-nodes.ts';
 import { inSlices } from '../runtime/in-slices.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until, within } from '../until.ts';
@@ -421,7 +420,7 @@ export class LongHistory implements History {
     for (const { id } of await this.log.read(places)) building.tree.add(id);
     // Whoever finds the tree complete asks for its root at once.
     if (building.count + places.length === count)
-      await inSlices(this.#context.runtime.platform, hashInSteps(building.tree.root));
+      await inSlices(this.#context.runtime.platform, this.summary.hashTree());
     building.count += places.length;
     return true;
   }

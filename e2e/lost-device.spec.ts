@@ -8,6 +8,8 @@ import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+const closeDialog = (page: Page) =>
+  page.getByRole('dialog').getByRole('button', { name: 'Close', exact: true }).click();
 const toSettings = (page: Page) => page.evaluate(() => (location.hash = '#/settings'));
 const newPhone = async (browser: Browser) =>
   (await browser.newContext({ viewport: { width: 390, height: 800 } })).newPage();
@@ -292,4 +294,77 @@ test('[LOCK37] [LOCK40] a stolen founder’s device leaves two spaces in one ste
   const asked = garden.page.waitForEvent('dialog');
   await garden.page.close({ runBeforeUnload: true });
   expect((await asked).type()).toBe('beforeunload');
+});
+
+test('[LOCK33] [LOCK40] a tablet that hears of a thief’s code first ends up with the owner’s', async ({
+  browser,
+  startServer,
+}, { outputDir }) => {
+  test.slow();
+  await mkdir(outputDir, { recursive: true });
+  const { url } = await startServer(['--mailboxes', `${outputDir}/mailboxes`]);
+  const makeCode = async (page: Page, ...buttons: string[]) => {
+    for (const name of buttons) await press(page, name);
+    const code = await page.getByRole('status', { name: 'Your recovery code' }).innerText();
+    const line = await page.getByRole('dialog').getByText('Fingerprint:').innerText();
+    await expect(page.getByRole('dialog').getByText(/from the mailbox until \d/)).toBeVisible();
+    await closeDialog(page);
+    return { code, fingerprint: /Fingerprint: ([^.]+)/.exec(line)![1]! };
+  };
+  const replace = ['Replace the recovery code…', 'Replace it'];
+  const recover = async (code: string): Promise<Page> => {
+    const page = await newPhone(browser);
+    await page.goto(`${url}#/settings/add/`);
+    await page.getByRole('textbox', { name: 'Recovery code or link' }).fill(code);
+    await press(page, 'Continue');
+    await page.getByRole('dialog').getByRole('link', { name: 'Choir' }).click();
+    await expect(page.getByRole('textbox', { name: 'Page' })).toContainText('Choir');
+    return page;
+  };
+  const [stolen] = await found(browser, url, 'Ana', 'Choir');
+  await stolen.page.evaluate(
+    'peerloom.session.loadMailbox().then(() => peerloom.session.mailbox.setOn(true))',
+  );
+  const label = (await stolen.page.evaluate<string>('peerloom.session.deviceId')).slice(0, 4).toUpperCase();
+  const report = async (page: Page): Promise<void> => {
+    await page.getByRole('checkbox', { name: label }).check();
+    await press(page, 'Remove it everywhere');
+    await expect(page.getByText('Devices that act as you')).toBeVisible();
+    await page.getByRole('checkbox', { name: /^Your / }).check();
+  };
+  const recordOn = (page: Page) => page.evaluate(() => localStorage.getItem('peerloom person 1') ?? '');
+  await toSettings(stolen.page);
+  const first = await makeCode(stolen.page, 'Make a recovery code');
+  const away = await recover(first.code);
+  for (const page of [stolen.page, away])
+    await expect.poll(async () => (await recordOn(page)).match(/inbox/g)).toHaveLength(2);
+  await away.close();
+
+  await stolen.page.close();
+  const next = await recover(first.code);
+  await toSettings(next);
+  await press(next, 'I lost a device…');
+  await report(next);
+  await press(next, 'Continue');
+  await expect(next.getByText(/^Removed/)).toBeVisible();
+  await closeDialog(next);
+  await toSettings(next);
+  const latest = await makeCode(next, ...replace);
+  await next.close();
+  const thief = await Writer.open(stolen.page.context(), url);
+  await toSettings(thief.page);
+  await makeCode(thief.page, ...replace);
+  await thief.page.close();
+
+  const tablet = await Writer.open(away.context(), url);
+  await pressAndFollow(tablet, 'Go along');
+  await press(tablet.page, 'That wasn’t me');
+  await report(tablet.page);
+  await tablet.page.getByRole('radio', { name: latest.fingerprint }).check();
+  await tablet.page.screenshot({ path: `${outputDir}/check.png` });
+  await press(tablet.page, 'Continue');
+  await expect(tablet.page.getByText('Removed for everyone.')).toBeVisible();
+  await closeDialog(tablet.page);
+  await expect(tablet.page.getByText(latest.fingerprint)).toBeVisible();
+  await recover(latest.code);
 });

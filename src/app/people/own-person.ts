@@ -40,7 +40,7 @@ function legacyCodes(): unknown {
 export async function adoptLegacyCodes(person: Person, keys: unknown): Promise<void> {
   for (const key of Array.isArray(keys) ? keys.filter(isRecoveryKey).reverse() : [])
     if (!person.record.codes.some(known => known.key.signingKey === key.signingKey))
-      await person.choose({ key, version: 1 }, [], 0);
+      await person.choose({ key, version: 1 }, 'known');
 }
 
 /** For version 1.0, which must not register a code that a later one has replaced. */

@@ -5,13 +5,15 @@ import { errorMessage } from '../../base/errors.ts';
 import { kindIn } from '../../space/locks/device-kind.ts';
 import { deviceOf, type PublicKey } from '../../space/locks/lock-state.ts';
 import type { Candidate } from '../../space/locks/locks.ts';
-import { codesAtStake, pairingsOf } from '../../space/locks/removal.ts';
 import type { SpaceLocks } from '../../space/locks/space-locks.ts';
-import { fingerprintOf, isRecoveryKey } from '../../space/recovery/code.ts';
+import { fingerprintOf } from '../../space/recovery/code.ts';
 import {
   type Loss,
+  devicesOf,
+  doubtsAbout,
   lossStateOf,
   ownDevicesIn,
+  recordLoss,
   removeLost,
   stillIn,
 } from '../../space/recovery/lost-device.ts';
@@ -37,6 +39,8 @@ interface Surveyed extends OpenSpace {
   readonly own: readonly PublicKey[];
 }
 
+const locksOf = (spaces: readonly Surveyed[]): SpaceLocks[] => spaces.map(({ locks }) => locks);
+
 const tick = (name: string, label: string, isChecked: boolean, value = ''): TemplateResult =>
   html`<label class="tick whole"
     ><input
@@ -52,9 +56,7 @@ export const reportLostDevice: Task = async context => {
   const { person, session, show, report, signal } = context;
   show(words.title, words.looking);
   const spaces = await survey(context);
-  const keys = [
-    ...new Set([...person.record.devices.map(({ key }) => key), ...spaces.flatMap(({ own }) => own)]),
-  ];
+  const keys = devicesOf(person, locksOf(spaces));
   if (keys.length === 0) {
     show(words.title, words.none);
     return;
@@ -76,10 +78,7 @@ export const reportLostDevice: Task = async context => {
   const hadUntilNow = lost
     .filter(key => !person.record.lost.includes(key))
     .flatMap(key => person.record.spacesOf(key));
-  const code = person.record.codes.find(({ key }) => fingerprintOf(key) === loss.fingerprint);
-  await person.lose([...lost, ...loss.strangers.filter(key => keys.includes(key))]);
-  if (code?.key.signingKey !== person.record.current?.key.signingKey || person.withheld.length > 0)
-    await person.choose(code);
+  await recordLoss(person, locksOf(spaces), loss);
   void sendRecord(person, signal);
   show(
     words.title,
@@ -147,38 +146,18 @@ async function check(
   spaces: readonly Surveyed[],
   lost: readonly PublicKey[],
   own: readonly PublicKey[],
-): Promise<Pick<Loss, 'strangers' | 'fingerprint'> | undefined> {
-  const { record, key: self } = context.person;
-  const lostIds = lost.map(deviceOf);
-  const paired = spaces.flatMap(({ locks }) => pairingsOf(locks, lostIds)).map(({ deviceId }) => deviceId);
-  const isVouched = (key: PublicKey): boolean =>
-    record.devices.some(one => one.key === key && one.addedBy.includes(self)) ||
-    spaces.some(space => space.own.includes(key));
-  const doubtful = own.filter(
-    key =>
-      !lost.includes(key) &&
-      !record.lost.includes(key) &&
-      (paired.includes(deviceOf(key)) || !isVouched(key)),
-  );
+): Promise<Omit<Loss, 'lost' | 'name'> | undefined> {
+  const { record } = context.person;
+  const { devices: doubtful, fingerprints } = doubtsAbout(context.person, locksOf(spaces), lost);
   const guests = new Map(
     spaces.flatMap(space => recentGuests(context, space, lost)).filter(([key]) => !own.includes(key)),
   );
 
   const current = record.current && fingerprintOf(record.current.key);
-  const atStake = spaces
-    .flatMap(({ locks }) => codesAtStake(locks, id => lostIds.includes(id)))
-    .filter(({ reason }) => reason !== 'kept');
-  const isOwnChoice = record
-    .of('code', self)
-    .some(({ body }) => isRecoveryKey(body.key) && fingerprintOf(body.key) === current);
-  const isSuspect = !isOwnChoice && [...lost, ...doubtful].includes(record.current?.by ?? '');
-  const asksCode = isSuspect || atStake.some(({ fingerprint }) => fingerprint !== current);
-  if (doubtful.length + guests.size === 0 && !asksCode) return { strangers: [], fingerprint: current };
+  const asksCode = fingerprints.length > 0;
+  if (doubtful.length + guests.size === 0 && !asksCode)
+    return { strangers: [], recognized: [], fingerprint: current };
 
-  const fingerprints = new Set([
-    ...record.codes.map(({ key }) => fingerprintOf(key)),
-    ...atStake.map(one => one.fingerprint),
-  ]);
   const section = (text: string, ticks: readonly TemplateResult[]) =>
     ticks.length > 0
       ? html`<p class="whole"><b>${text}</b></p>
@@ -199,7 +178,8 @@ async function check(
   return (
     form && {
       strangers: [...doubtful, ...guests.keys()].filter(key => !form.has(key)),
-      fingerprint: asksCode ? [...fingerprints].find(one => one === form.get('code')) : current,
+      recognized: doubtful.filter(key => form.has(key)),
+      fingerprint: asksCode ? fingerprints.find(one => one === form.get('code')) : current,
     }
   );
 }

@@ -119,6 +119,8 @@ export const words = {
     states: {
       absent: 'It wasn’t in this space.',
       in: 'Not yet: removing it…',
+      offered:
+        'Still in: an admin has already reported it. Open that space and answer, then choose “I lost a device” again.',
       unable: 'Still in: this device can’t edit there. Ask an admin yourself.',
       unsent: 'Not yet: waiting for the mailbox, or for a member to come online.',
       asked: 'Still in until an admin removes it. They’re asked when they next open the space.',

@@ -6,9 +6,8 @@ import { mailboxKeysOf, mailboxNameOf } from '../../mailbox/keys.ts';
 import type { Put } from '../../mailbox/messages.ts';
 import { ciphers } from '../../sim/year/device.ts';
 import { MemoryBlob } from '../../sim/year/file-store.ts';
-import type { Member } from '../../sim/year/member.ts';
-import { Browser, type Printout } from '../../sim/year/people/browser.ts';
-import { VirtualWorld } from '../../sim/year/world.ts';
+import { Browser } from '../../sim/year/people/browser.ts';
+import type { VirtualWorld } from '../../sim/year/world.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { bytesIn } from '../../sync/locks/keyring.ts';
 import { invitationOf } from '../link.ts';
@@ -18,66 +17,7 @@ import { fingerprintOf, formatCode, newCodeSecret, parseCode, recoveryCodeOf } f
 import { lossStateOf } from './lost-device.ts';
 import { openPointer } from './pointer.ts';
 import { openBox, sealBox } from './sealed-box.ts';
-
-interface Scene {
-  readonly world: VirtualWorld;
-  readonly ana: Browser;
-  readonly bo: Browser;
-  /** Ana's. */
-  readonly code: Printout;
-}
-
-const clubOn = ({ spaces }: Browser): Member => [...spaces.values()][0]!;
-const locksOn = (browser: Browser) => clubOn(browser).runtime.locks.loaded!;
-
-async function found(browser: Browser, text: string): Promise<Member> {
-  const member = await browser.join();
-  member.append(text);
-  member.mailbox.setOn(true);
-  await browser.openAll();
-  return member;
-}
-
-async function visit(...browsers: Browser[]): Promise<void> {
-  for (const browser of browsers) {
-    await browser.openAll();
-    await browser.close();
-  }
-}
-
-/** Ana has founded a club with a mailbox, and Bo is in it. Both are closed. */
-const story = (run: (scene: Scene) => Promise<void>) => () => {
-  const world = new VirtualWorld(1);
-  return world.run(async () => {
-    const ana = await Browser.open(world, 'Ana');
-    const bo = await Browser.open(world, 'Bo');
-    const code = await ana.makeCode();
-    await bo.join((await found(ana, 'Club')).runtime.locks.shareLink());
-    await visit(bo, ana);
-    await run({ world, ana, bo, code });
-  });
-};
-
-async function paired(world: VirtualWorld, first: Browser): Promise<Browser> {
-  const second = await Browser.open(world, 'Second');
-  await first.add(second, [clubOn(first).runtime.spaceId]);
-  await visit(first, second);
-  return second;
-}
-
-async function recovered(world: VirtualWorld, code: Printout, outcome = 'here'): Promise<Browser> {
-  const next = await Browser.open(world, 'Next');
-  expect(await next.recover(code)).toEqual([outcome]);
-  return next;
-}
-
-/** Ana comes back by her code, and reports her first device. */
-async function reported({ world, ana, code }: Scene): Promise<Browser> {
-  const next = await recovered(world, code);
-  await next.reportLost(ana, [next], code);
-  await next.close();
-  return next;
-}
+import { clubOn, found, locksOn, paired, recovered, reported, story, visit } from './stories.testing.ts';
 
 const rest = { tags: 'rest' };
 
@@ -444,17 +384,3 @@ test('the two versions of a printed code are told apart', () => {
     1, 2,
   ]);
 });
-
-test(
-  '[LOCK32] a device that was away takes the code that a recovered device has made meanwhile',
-  rest,
-  story(async ({ world, ana }) => {
-    await ana.makeCode();
-    const third = await ana.makeCode();
-    await visit(ana);
-    const next = await recovered(world, third);
-    const latest = await next.makeCode();
-    await visit(next, ana, next, ana);
-    for (const { person } of [ana, next]) expect(person.record.current?.key).toEqual(latest.key);
-  }),
-);

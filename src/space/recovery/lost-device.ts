@@ -3,18 +3,22 @@ import { toHex } from '../../base/bytes.ts';
 import type { PublicKey } from '../../sync/locks/records.ts';
 import { deviceOf } from '../locks/lock-state.ts';
 import type { LockRefusal } from '../locks/locks.ts';
-import { codesAtStake } from '../locks/removal.ts';
+import { codesAtStake, pairingsOf } from '../locks/removal.ts';
 import type { SpaceLocks } from '../locks/space-locks.ts';
 import type { MailboxStatus } from '../mailbox/mailbox.ts';
 import { isLockUnsent } from '../mailbox/promises.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { fingerprintOf, isRecoveryKey } from './code.ts';
+import { takeCopiesIn } from './person-sync.ts';
+import type { Person } from './person.ts';
 import { personsIn, tiedTo } from './same-person.ts';
 
 /**
  * `absent`: it was never in. `unsent`: the lock or the report is only on this device. `asked`: the admins have yet to act.
  * `spreading`: some members lack the lock, or have not accepted it. `unable`: this device may not write.
+ * `offered`: another admin's offer already leaves it out, and waits for an answer here.
  */
-export type LossState = 'absent' | 'in' | 'unable' | 'unsent' | 'asked' | 'spreading' | 'out';
+export type LossState = 'absent' | 'in' | 'offered' | 'unable' | 'unsent' | 'asked' | 'spreading' | 'out';
 
 /** The other devices of this one's person that may write. */
 export function ownDevicesIn(locks: SpaceLocks): PublicKey[] {
@@ -38,10 +42,83 @@ export interface Loss {
   readonly lost: readonly PublicKey[];
   /** Those that go with them, since a thief may have let them in. */
   readonly strangers: readonly PublicKey[];
+  /** Those that only a lost device has vouched for, and that the person says are theirs. */
+  readonly recognized: readonly PublicKey[];
   /** Of the code on the person's printout. */
   readonly fingerprint: string | undefined;
   /** As in `NewLock`. */
   readonly name: string;
+}
+
+/** The other devices that the record or one of the spaces counts as the person's. */
+export const devicesOf = ({ record }: Person, spaces: readonly SpaceLocks[]): PublicKey[] => [
+  ...new Set([...record.devices.map(({ key }) => key), ...spaces.flatMap(ownDevicesIn)]),
+];
+
+/** What to ask the person, since it may be a thief's work. */
+export interface Doubts {
+  readonly devices: readonly PublicKey[];
+  /** Of the codes that may be on the printout. Empty if the current one is beyond doubt. */
+  readonly fingerprints: readonly string[];
+}
+
+export function doubtsAbout(
+  person: Person,
+  spaces: readonly SpaceLocks[],
+  lost: readonly PublicKey[],
+): Doubts {
+  const { record, key: self } = person;
+  const lostIds = lost.map(deviceOf);
+  const tied = spaces.flatMap(ownDevicesIn);
+  const paired = spaces.flatMap(locks => pairingsOf(locks, lostIds)).map(({ deviceId }) => deviceId);
+  const isVouched = (key: PublicKey): boolean =>
+    tied.includes(key) || record.devices.some(one => one.key === key && one.addedBy.includes(self));
+  const devices = devicesOf(person, spaces).filter(
+    key =>
+      !lost.includes(key) &&
+      !record.lost.includes(key) &&
+      (paired.includes(deviceOf(key)) || !isVouched(key)),
+  );
+
+  const current = record.current && fingerprintOf(record.current.key);
+  const atStake = spaces
+    .flatMap(locks => codesAtStake(locks, id => lostIds.includes(id)))
+    .flatMap(({ reason, fingerprint }) => (reason === 'kept' ? [] : fingerprint));
+  const isOwnChoice = record
+    .of('code', self)
+    .some(({ body }) => isRecoveryKey(body.key) && fingerprintOf(body.key) === current);
+  const isSuspect = !isOwnChoice && [...lost, ...devices].includes(record.current?.by ?? '');
+  if (!isSuspect && atStake.every(fingerprint => fingerprint === current))
+    return { devices, fingerprints: [] };
+  // A recovered device that this one does not know yet may have made a new code.
+  const theirs = spaces.flatMap(({ codes }) => codes.all()).filter(({ device }) => devices.includes(device));
+  const known = [...record.codes, ...theirs].map(({ key }) => fingerprintOf(key));
+  return { devices, fingerprints: [...new Set([...known, ...atStake])] };
+}
+
+/** Puts the person's answers into their record. This comes before any removal (LOCK40). */
+export async function recordLoss(
+  person: Person,
+  spaces: readonly SpaceLocks[],
+  { lost, strangers, recognized, fingerprint }: Loss,
+): Promise<void> {
+  const own = devicesOf(person, spaces);
+  const hasUnheard = lost.some(
+    key => !person.record.lost.includes(key) && person.record.of('device', key).length === 0,
+  );
+  await person.lose([...lost, ...strangers.filter(key => own.includes(key))]);
+  await person.addDevices(recognized);
+  const printed = () => person.record.codes.find(({ key }) => fingerprintOf(key) === fingerprint);
+  if (fingerprint !== undefined && printed() === undefined)
+    for (const locks of spaces) await takeCopiesIn(person, locks);
+
+  const { record, withheld } = person;
+  const code = printed();
+  const isConfirmed = code?.key.signingKey === record.current?.key.signingKey && withheld.length === 0;
+  // The loss drops the choices that this device has not seen. On other devices, an older code would take their place.
+  const dropsChoices = hasUnheard && code?.version === 2;
+  // A printout that matches no code here may be of one that has yet to arrive.
+  if (!isConfirmed || dropsChoices) await person.choose(code, code === undefined ? 'known' : 'earlier');
 }
 
 /** `hadLink`: the record says that a lost device had this space. Its first change may not have arrived yet. */
@@ -56,6 +133,8 @@ export async function removeLost(
   const going = stillIn(runtime, [...lost, ...strangers]);
   const isUnseen = hadLink && !lost.some(key => state.removed.includes(deviceOf(key)));
   if ((going.length === 0 && !isUnseen) || state.role === 'reader' || locks.isShutOut) return undefined;
+  // A second offer would split the members.
+  if (isOffered(runtime, lost)) return undefined;
   if (!locks.admins.isOwn) {
     for (const device of going.length > 0 ? going : lost)
       if (!isReported(runtime, device))
@@ -78,6 +157,13 @@ export async function removeLost(
   return made.ok ? undefined : made.reason;
 }
 
+function isOffered(runtime: SpaceRuntime, lost: readonly PublicKey[]): boolean {
+  const { offer } = runtime.locks.state;
+  const named = offer?.isByAdmin === true ? (offer.lost ?? []).map(({ deviceId }) => deviceId) : [];
+  const inside = stillIn(runtime, lost);
+  return inside.length > 0 && inside.every(key => named.includes(deviceOf(key)));
+}
+
 export const isReported = ({ locks }: SpaceRuntime, key: PublicKey): boolean =>
   locks.state.reportedLost?.some(({ deviceId }) => deviceId === deviceOf(key)) === true;
 
@@ -90,6 +176,7 @@ export function lossStateOf(
   const inside = stillIn(runtime, lost);
   if (inside.length > 0) {
     if (role === 'reader' || leftOut !== undefined) return 'unable';
+    if (isOffered(runtime, lost)) return 'offered';
     if (!inside.every(key => isReported(runtime, key))) return 'in';
     return mailbox?.isCurrent === true || runtime.replica.status().devices.some(({ lacks }) => lacks === 0)
       ? 'asked'

@@ -34,7 +34,7 @@ export interface RecordedCode {
 export const shortIdOf = ({ text }: SignedStatement): string =>
   toHex(nobleCrypto.sha256(utf8(text)).subarray(0, 16));
 
-const numberOf = ({ body }: SignedStatement): number =>
+export const numberOf = ({ body }: SignedStatement): number =>
   Number.isSafeInteger(body.number) ? Number(body.number) : 0;
 
 export class PersonRecord {
@@ -43,17 +43,19 @@ export class PersonRecord {
   readonly #self: PublicKey;
   readonly #members: ReadonlySet<PublicKey>;
   readonly #losses: readonly SignedStatement[];
+  readonly #adds: readonly SignedStatement[];
 
   /** `all`: with valid signatures. */
   constructor(self: PublicKey, all: readonly SignedStatement[]) {
     this.#self = self;
     const found = all.flatMap(({ body }) => (body.type === 'found' ? stringsIn(body.losses) : []));
     this.#losses = all.filter(one => one.body.type === 'lost' && !found.includes(shortIdOf(one)));
+    this.#adds = all.filter(({ body }) => body.type === 'add');
     const members = new Set([self]);
     // The loop also visits what it adds.
     for (const member of members)
-      for (const one of all)
-        if (one.signer === member && one.body.type === 'add' && isKey(one.body.device) && this.#isKept(one))
+      for (const one of this.#adds)
+        if (one.signer === member && isKey(one.body.device) && this.#isKept(one))
           members.add(one.body.device);
     this.#members = members;
     const counting = new Set(all.filter(one => this.#counts(one)));
@@ -72,8 +74,21 @@ export class PersonRecord {
   }
 
   #isKept(statement: SignedStatement): boolean {
-    return this.lossesOf(statement.signer).every(({ body }) =>
-      stringsIn(body.keeps).includes(shortIdOf(statement)),
+    return this.lossesOf(statement.signer).every(
+      ({ signer, body }) =>
+        stringsIn(body.keeps).includes(shortIdOf(statement)) || this.#leadsTo(signer, statement),
+    );
+  }
+
+  /**
+   * A loss never cuts off its reporter. Other devices may know a recovered one only by an `add` of the lost device
+   * which it has not seen. A thief gains nothing by this, since they could list that statement in `keeps`.
+   */
+  #leadsTo(reporter: PublicKey, { body }: SignedStatement): boolean {
+    return (
+      body.type === 'add' &&
+      (body.device === reporter ||
+        this.#adds.some(one => one.signer === reporter && one.body.device === body.device))
     );
   }
 
@@ -144,6 +159,10 @@ export class PersonRecord {
       if (isRecoveryKey(body.key) && !codes.has(codeIdOf(body.key)))
         codes.set(codeIdOf(body.key), { key: body.key, version: body.version === 1 ? 1 : 2, by: signer });
     return [...codes.values()];
+  }
+
+  has(code: RecoveryKey): boolean {
+    return this.codes.some(({ key }) => codeIdOf(key) === codeIdOf(code));
   }
 
   get current(): RecordedCode | undefined {

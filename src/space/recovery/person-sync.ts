@@ -17,8 +17,7 @@ import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { personScope } from './anchor.ts';
 import { despiteLocks, putOf, readBoxes, tokenOf, visitOf } from './boxes.ts';
-import { codeIdOf, isKey, isSealingKey } from './code.ts';
-import type { RecordedCode } from './person-record.ts';
+import { type RecoveryKey, codeIdOf, isKey, isSealingKey } from './code.ts';
 import type { Person } from './person.ts';
 import { fieldsOf, personsIn } from './same-person.ts';
 import { openBox, sealBox } from './sealed-box.ts';
@@ -43,6 +42,21 @@ async function takeCopy(person: Person, box: Uint8Array): Promise<void> {
   );
   if (copy?.body.type === 'copy' && person.record.isTrusted(copy.signer))
     await person.merge(copy.body.statements);
+}
+
+/** Reads the copies that a space has for this device, except those in `taken`, to which it adds them. */
+export async function takeCopiesIn(
+  person: Person,
+  { admins }: SpaceLocks,
+  taken = new Set<Value>(),
+): Promise<void> {
+  const copies = admins.catalogue.map(copiesMap);
+  for (const { key, isLost } of person.record.devices) {
+    const [, box] = fieldsOf(copies.get(`${person.key}/${key}`));
+    if (isLost || typeof box !== 'string' || taken.has(box)) continue;
+    await takeCopy(person, bytesIn(box));
+    taken.add(box);
+  }
 }
 
 /** Reads this device's inbox. A server that does not answer is skipped. */
@@ -133,17 +147,11 @@ export class PersonService implements Service {
     const person = this.#person;
     const { spaceId, platform } = this.#runtime;
     const locks = await this.#runtime.locks.load();
-    const { admins, codes, statements } = locks;
+    const { codes, statements } = locks;
     // The start page's empty space would show in every later recovery.
     if (this.#runtime.replica.isReader || isBlank(this.#runtime)) return;
     await person.addDevices(this.#partners(locks));
-    const copies = admins.catalogue.map(copiesMap);
-    for (const { key, isLost } of person.record.devices) {
-      const [, box] = fieldsOf(copies.get(`${person.key}/${key}`));
-      if (isLost || typeof box !== 'string' || this.#taken.has(box)) continue;
-      await takeCopy(person, bytesIn(box));
-      this.#taken.add(box);
-    }
+    await takeCopiesIn(person, locks, this.#taken);
     await person.noteSpaces([spaceId]);
     if (!statements.find({ type: 'device' }).some(({ signer }) => signer === person.key))
       statements.add(
@@ -156,15 +164,11 @@ export class PersonService implements Service {
 
     const { record, withheld } = person;
     const { current } = record;
-    const counts = ({ key }: RecordedCode): boolean =>
+    const counts = (key: RecoveryKey): boolean =>
       codes.all().some(one => codeIdOf(one.key) === codeIdOf(key));
     // Also where it counts already: our registration would keep a thief's code alive after the thief is removed.
     const wanted = current && !withheld.includes(spaceId) ? record.heldBy(person.key, current) : undefined;
-    const replaced = record.codes.slice(current ? 1 : 0).filter(counts);
-    await codes.register(
-      wanted,
-      replaced.flatMap(code => record.heldBy(person.key, code) ?? []),
-    );
+    await codes.register(wanted, person.replaced.filter(counts));
     await this.#leaveCopies(locks);
   }
 
@@ -174,14 +178,11 @@ export class PersonService implements Service {
     const { current } = record;
     const unknown = locks.codes
       .registered()
-      .filter(
-        ({ key, device }) =>
-          !record.isTrusted(device) && record.codes.some(one => codeIdOf(one.key) === codeIdOf(key)),
-      );
+      .filter(({ key, device }) => !record.isTrusted(device) && record.has(key));
     const isPaired = (device: PublicKey): boolean =>
       personsIn(locks).persons.pairedWith(deviceOf(self)).includes(deviceOf(device));
     // A recovered device may have replaced the code before this one came online.
-    const wasValidFor = (device: PublicKey, key: RecordedCode['key']): boolean => {
+    const wasValidFor = (device: PublicKey, key: RecoveryKey): boolean => {
       const enders = new Set(locks.codes.endersOf(key));
       return !locks.codes.isEnded(key) || (enders.size === 1 && enders.has(device));
     };

@@ -6,9 +6,9 @@ import { type DeviceKind, ownKind } from '../locks/device-kind.ts';
 import { parseStatement, signStatement, stringsIn, verifyStatement } from '../locks/statements.ts';
 import type { Platform, Device } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
-import { personScope, signMine } from './anchor.ts';
-import { type RecoveryCode, codeIdOf } from './code.ts';
-import { PersonRecord, type RecordedCode, shortIdOf } from './person-record.ts';
+import { type OwnCode, personScope, signMine } from './anchor.ts';
+import { type RecoveryCode, codeIdOf, isRecoveryKey } from './code.ts';
+import { PersonRecord, type RecordedCode, numberOf, shortIdOf } from './person-record.ts';
 import type { Rendezvous } from './recover.ts';
 
 /** One text, which all tabs of the device share. */
@@ -17,12 +17,22 @@ export interface PersonStore {
   write(text: string): void;
 }
 
-interface Stored {
-  readonly version: 1;
-  readonly statements: readonly string[];
+interface State {
+  readonly record: PersonRecord;
   /** The spaces that this device had when another one chose the current code. */
   readonly withheld: readonly string[];
+  /** The codes that this device held by statements which a loss has not kept. It may have registered them. */
+  readonly dropped: readonly OwnCode[];
 }
+
+/**
+ * Which choices of a code a new choice outranks. `earlier`: all made before now, by the clock, since a recovered device
+ * does not know those of the other devices. `known`: only those in this copy of the record.
+ */
+export type Outranks = 'earlier' | 'known';
+
+/** No clock is wrong by a century. A thief's choice with the highest possible number could never be outranked. */
+const aheadMaxMs = 100 * 365 * 24 * 3_600_000;
 
 export class Person {
   readonly tools: Rendezvous;
@@ -32,13 +42,7 @@ export class Person {
   readonly #clock: Platform['clock'];
   readonly #store: PersonStore;
   #shelf: readonly SpaceId[] = [];
-  #read:
-    | {
-        readonly text: string | undefined;
-        readonly record: PersonRecord;
-        readonly withheld: readonly string[];
-      }
-    | undefined;
+  #read: { readonly text: string | undefined; readonly state: State } | undefined;
 
   constructor(tools: Rendezvous, platform: Platform, store: PersonStore) {
     this.tools = tools;
@@ -49,15 +53,11 @@ export class Person {
     this.#store = store;
   }
 
-  get #stored() {
+  get #stored(): State {
     const text = this.#store.read();
-    if (this.#read !== undefined && this.#read.text === text) return this.#read;
-    const { statements, withheld } = parseStored(text);
-    const record = new PersonRecord(
-      this.key,
-      statements.flatMap(one => parseStatement(one) ?? []),
-    );
-    return (this.#read = { text, record, withheld });
+    if (this.#read === undefined || this.#read.text !== text)
+      this.#read = { text, state: parseState(this.key, text) };
+    return this.#read.state;
   }
 
   /** The same object until it changes. */
@@ -70,17 +70,30 @@ export class Person {
     return this.#stored.withheld;
   }
 
-  /** The person has compared the current code's fingerprint with their printout. */
-  confirmCode(): void {
-    this.#write(this.record, []);
+  /** The codes that this device ends wherever they still count (LOCK33). */
+  get replaced(): OwnCode[] {
+    const { record, withheld, dropped } = this.#stored;
+    const { current, choices, codes } = record;
+    // A dropped code may be the one on the printout, so it stays until the person has confirmed another choice.
+    const isConfirmed = choices.length > 0 && withheld.length === 0;
+    return [
+      ...codes.flatMap(code => record.heldBy(this.key, code) ?? []),
+      ...(isConfirmed ? dropped : []),
+    ].filter(({ signingKey }) => signingKey !== current?.key.signingKey);
   }
 
-  #write({ statements }: PersonRecord, withheld: readonly string[]): void {
+  /** The person has compared the current code's fingerprint with their printout. */
+  confirmCode(): void {
+    this.#write({ ...this.#stored, withheld: [] });
+  }
+
+  #write({ record, withheld, dropped }: State): void {
     const text = JSON.stringify({
       version: 1,
-      statements: statements.map(one => one.text),
+      statements: record.statements.map(one => one.text),
       withheld,
-    } satisfies Stored);
+      dropped,
+    });
     if (text !== this.#store.read()) this.#store.write(text);
   }
 
@@ -91,7 +104,14 @@ export class Person {
     const { current } = record;
     const isSame = (current && codeIdOf(current.key)) === (before.current && codeIdOf(before.current.key));
     const withheld = isSame ? this.withheld : [...new Set([...record.spacesOf(this.key), ...this.#shelf])];
-    this.#write(record, current === undefined || current.by === this.key ? [] : withheld);
+    const dropped = before.codes
+      .filter(code => !record.has(code.key) || !record.heldBy(this.key, code))
+      .flatMap(code => before.heldBy(this.key, code) ?? []);
+    this.#write({
+      record,
+      withheld: current === undefined || current.by === this.key ? [] : withheld,
+      dropped: [...this.#stored.dropped, ...dropped],
+    });
   }
 
   async #say(bodies: readonly object[], signed: readonly string[] = []): Promise<void> {
@@ -111,9 +131,11 @@ export class Person {
   /** Takes statements from another device of the person. */
   async merge(texts: unknown): Promise<void> {
     const known = new Set(this.record.statements.map(({ text }) => text));
-    this.#add(
-      stringsIn(texts).filter(text => !known.has(text) && verifyStatement(this.tools, personScope, text)),
-    );
+    const news = stringsIn(texts)
+      .filter(text => !known.has(text))
+      .flatMap(text => verifyStatement(this.tools, personScope, text) ?? [])
+      .filter(statement => numberOf(statement) < this.#clock.wallMs() + aheadMaxMs);
+    this.#add(news.map(({ text }) => text));
     await this.#extendChains();
   }
 
@@ -147,26 +169,24 @@ export class Person {
       ]);
   }
 
-  /**
-   * Makes this the current code, or leaves the person without one. Choices are numbered from the time on, since a
-   * recovered device does not know how many the other devices have made.
-   */
+  /** Makes this the current code, or leaves the person without one. */
   async choose(
     code: Pick<RecordedCode, 'key' | 'version'> | undefined,
+    outranks: Outranks = 'earlier',
     signed: readonly string[] = [],
-    numberMin = Math.floor(this.#clock.wallMs()),
   ): Promise<void> {
-    const number = Math.max(numberMin, this.record.nextNumber('code'));
+    const next = this.record.nextNumber('code');
+    const number = outranks === 'known' ? next : Math.max(next, Math.floor(this.#clock.wallMs()));
     await this.#say([{ type: 'code', key: code?.key, version: code?.version, number }], signed);
   }
 
   /** For a code that was just made, or entered. Only now can it sign. */
-  async adopt(code: RecoveryCode, numberMin?: number): Promise<void> {
+  async adopt(code: RecoveryCode, outranks?: Outranks): Promise<void> {
     const devices = [this.key, ...this.record.devices.flatMap(({ key, isLost }) => (isLost ? [] : key))];
     await this.choose(
       code,
+      outranks,
       code.version === 1 ? [] : await Promise.all(devices.map(key => signMine(code, code.key, key))),
-      numberMin,
     );
   }
 
@@ -177,7 +197,7 @@ export class Person {
       .all()
       .filter(({ key, device }) => key.signingKey === code.key.signingKey && codes.mayWrite(device));
     // Entering a code must not outrank a later code that another device has made.
-    if (!this.record.codes.some(({ key }) => codeIdOf(key) === codeIdOf(code.key))) await this.adopt(code, 0);
+    if (!this.record.has(code.key)) await this.adopt(code, 'known');
     await this.addDevices(earlier.flatMap(({ device, anchor }) => (anchor ? device : [])));
   }
 
@@ -185,7 +205,9 @@ export class Person {
   async addDevices(keys: readonly PublicKey[]): Promise<void> {
     const { record } = this;
     const added = keys.filter(key => !record.isTrusted(key) && record.lossesOf(key).length === 0);
-    if (added.length > 0) await this.#say(added.map(device => ({ type: 'add', device })));
+    if (added.length === 0) return;
+    await this.#say(added.map(device => ({ type: 'add', device })));
+    await this.#extendChains();
   }
 
   /** Both devices call this once their people have confirmed the number. Returns what the other needs at once. */
@@ -212,11 +234,18 @@ export class Person {
   }
 }
 
-function parseStored(text = '{}'): Omit<Stored, 'version'> {
+function parseState(self: PublicKey, text = '{}'): State {
   try {
-    const { statements, withheld } = JSON.parse(text) as Record<string, unknown>;
-    return { statements: stringsIn(statements), withheld: stringsIn(withheld) };
+    const { statements, withheld, dropped } = JSON.parse(text) as Record<string, unknown>;
+    return {
+      record: new PersonRecord(
+        self,
+        stringsIn(statements).flatMap(one => parseStatement(one) ?? []),
+      ),
+      withheld: stringsIn(withheld),
+      dropped: Array.isArray(dropped) ? dropped.filter(isRecoveryKey) : [],
+    };
   } catch {
-    return { statements: [], withheld: [] };
+    return { record: new PersonRecord(self, []), withheld: [], dropped: [] };
   }
 }

@@ -10,7 +10,7 @@ import {
   fingerprintOf,
   newCodeSecret,
 } from '../../../space/recovery/code.ts';
-import { ownDevicesIn, removeLost } from '../../../space/recovery/lost-device.ts';
+import { doubtsAbout, recordLoss, removeLost } from '../../../space/recovery/lost-device.ts';
 import { recoverableUntilMs } from '../../../space/recovery/outlook.ts';
 import { addDevice, joinPerson } from '../../../space/recovery/pairing.ts';
 import { PersonService, fetchRecord, sendRecord } from '../../../space/recovery/person-sync.ts';
@@ -220,26 +220,39 @@ export class Browser {
     const person = this.#person;
     const lost = [stolen.#person.key];
     const members = await this.openAll();
-    const tied = members.flatMap(({ runtime: { locks } }) =>
-      locks.loaded ? ownDevicesIn(locks.loaded) : [],
-    );
-    const listed = new Set([...tied, ...person.record.devices.map(({ key }) => key)]);
-    const strangers = [...listed].filter(key => ![stolen, ...own].some(one => one.#person.key === key));
-    await person.lose([...lost, ...strangers]);
-    await person.choose(printout);
+    const spaces = members.flatMap(({ runtime }) => runtime.locks.loaded ?? []);
+    const { devices, fingerprints } = doubtsAbout(person, spaces, lost);
+    const { current } = person.record;
+    const isOwn = (key: string): boolean => own.some(one => one.#person.key === key);
+    const loss = {
+      lost,
+      strangers: devices.filter(key => !isOwn(key)),
+      recognized: devices.filter(isOwn),
+      fingerprint:
+        fingerprints.length > 0
+          ? fingerprints.find(one => one === fingerprintOf(printout.key))
+          : current && fingerprintOf(current.key),
+      name: this.name,
+    };
+    await recordLoss(person, spaces, loss);
     await sendRecord(person, never);
     await Promise.all(
       members.map(async member => {
         await this.#open(member);
-        await removeLost(
-          member.runtime,
-          { lost, strangers, fingerprint: fingerprintOf(printout.key), name: this.name },
-          false,
-        );
+        await removeLost(member.runtime, loss, false);
       }),
     );
     await this.#world.sleep(3000);
     return members.every(({ runtime }) => runtime.locks.loaded?.places.reachOf(printout.key) !== 'nowhere');
+  }
+
+  /** The device that a notice names as the maker of a new code, unless that code is on one of the printouts. */
+  makerOfUnknownCode(printouts: readonly Printout[]): DeviceId | undefined {
+    const { current } = this.#person.record;
+    if (current === undefined || this.#person.withheld.length === 0) return undefined;
+    return printouts.some(({ key }) => key.signingKey === current.key.signingKey)
+      ? undefined
+      : deviceOf(current.by);
   }
 
   /** Says yes to what the open spaces ask, except to what `isStolen` devices have signed. */

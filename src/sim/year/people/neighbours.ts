@@ -39,7 +39,7 @@ class Neighbours {
   devices = 0;
   readonly #world: VirtualWorld;
   readonly #people: Neighbour[] = [];
-  readonly #stolen = new Set<DeviceId>();
+  readonly #stolen = new Map<DeviceId, Browser>();
   #random = new SeededRandom(0);
   #words = 0;
 
@@ -136,12 +136,18 @@ class Neighbours {
     await second.close();
   }
 
-  /** One at a time. They accept offers, remove what is reported as lost, and confirm their own code. */
+  /** One at a time. They accept offers, remove what is reported as lost, confirm their own code and deny a thief's. */
   async #everybodyVisits(): Promise<void> {
     for (const { browsers, printouts } of this.#people)
       for (const browser of browsers) {
         await browser.openAll();
         await browser.agree(printouts[0] as Printout, device => this.#stolen.has(device));
+        const maker = browser.makerOfUnknownCode(printouts);
+        const stolen = maker && this.#stolen.get(maker);
+        if (stolen !== undefined) {
+          this.#note('deniedCodes', browser.name);
+          await browser.reportLost(stolen, browsers, printouts[0] as Printout);
+        }
         await browser.close();
       }
   }
@@ -249,7 +255,8 @@ class Neighbours {
     await stolen.close();
     await this.#daysPass(this.#random.below(5));
     person.browsers = person.browsers.filter(one => one !== stolen);
-    const spare = person.browsers.find(one => [...stolen.spaces.keys()].every(id => one.spaces.has(id)));
+    const atHand = this.#random.below(3) === 0 ? [] : person.browsers;
+    const spare = atHand.find(one => [...stolen.spaces.keys()].every(id => one.spaces.has(id)));
     const owner = spare ?? (await this.#recover(person, stolen));
     await owner.close();
 
@@ -262,7 +269,7 @@ class Neighbours {
       'reports',
       `${owner.name} reports ${stolen.name}; the thief has ${String(thieves.length)} devices${theirCode ? ' and a code' : ''}`,
     );
-    for (const { deviceId } of thieves) this.#stolen.add(deviceId);
+    for (const thief of thieves) this.#stolen.set(thief.deviceId, thief);
     const isCovered = await owner.reportLost(stolen, person.browsers, person.printouts[0] as Printout);
     // The app advises a new code, since a stolen admin's device can sign anchors for the old one.
     const thiefLocks = this.#maybe();

@@ -418,7 +418,7 @@ export class LongHistory implements History {
     const places = this.log.slice(span(building.count, Math.min(count, building.count + this.unit)));
     await this.#context.idle();
     for (const { id } of await this.log.read(places)) building.tree.add(id);
-    // Whoever finds the tree complete asks for its root at once.
+    // Hash before the count marks the tree as complete: the next caller would hash all of it in one task.
     if (building.count + places.length === count)
       await inSlices(this.#context.runtime.platform, this.summary.hashTree());
     building.count += places.length;

@@ -7,7 +7,7 @@ import { opKey } from '../../../crdt/context.ts';
 import { readReview } from '../../../workspace/model/review.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { displacedIn, reviewDisplaced } from '../../tables/displaced-words.ts';
-import { after, areConcurrent, charactersOf, isBlank, isIn, split, type Char } from './weave.ts';
+import { after, areConcurrent, charactersOf, isBlank, isIn, split, splitCells, type Char } from './weave.ts';
 
 /** The letters around `typed` that its author saw, and that were deleted only with their cell's `pipe`. */
 function restOfWord(cell: readonly Char[], pipe: Char, typed: Char): Char[] {
@@ -23,11 +23,8 @@ export function quoteWholeWords(session: SpaceSession, documentId: DocumentId, c
   );
   if (entries.length === 0) return;
   const text = session.pageOf(documentId).crdt();
-  const pipes = new Set(chars.filter((char, at) => char.text === '|' && chars[at - 1]?.text !== '\\'));
   const places = new Map(
-    split(chars, char => pipes.has(char)).flatMap(part =>
-      part.chars.map(char => [opKey(char.id), { ...part, char }] as const),
-    ),
+    splitCells(chars).flatMap(part => part.chars.map(char => [opKey(char.id), { ...part, char }] as const)),
   );
   for (const entry of entries)
     for (const { cell, pieces } of displacedIn(text, [entry])) {

@@ -21,7 +21,7 @@ import { lineStartsIn } from './own-lines.ts';
 import { editsIn, weavesOf, type Weave } from './read-weaves.ts';
 import { repairMarkup } from './repair-markup.ts';
 import { replacementsIn, type Replacement } from './replacements.ts';
-import { Repair, shownOf, split, textOf, type Char } from './weave.ts';
+import { Repair, shownOf, split, splitCells, textOf, type Char } from './weave.ts';
 import type { Batches } from '../../../replica/documents/text-ops.ts';
 
 type Session = SpaceSession & { readonly replica: Replica };
@@ -36,12 +36,10 @@ function partsOf(chars: readonly Char[], starts: ReadonlySet<number>): { chars: 
     .flatMap(run => split(run, ({ text, isShown }) => isShown && text === '\n'))
     .flatMap(({ chars: line }) => {
       const isCell = isRow(textOf(shownOf(line)));
-      const pipes = new Set(
-        isCell ? line.filter(({ text }, at) => text === '|' && line[at - 1]?.text !== '\\') : [],
-      );
-      return split(line, char => pipes.has(char)).flatMap(part =>
-        part.lead?.isShown === false ? [] : { chars: part.chars, isCell },
-      );
+      const parts = isCell
+        ? splitCells(line).filter(({ lead }) => lead?.isShown !== false)
+        : [{ chars: line }];
+      return parts.map(part => ({ chars: part.chars, isCell }));
     });
 }
 

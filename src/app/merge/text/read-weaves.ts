@@ -138,7 +138,7 @@ function runsDeletedBy({ tree }: Text, edits: readonly Edit[]): Set<number> {
   return runs;
 }
 
-/** It leaves out tombstones that are not in the runs `deleted`, of which an old page has millions. */
+/** The visible characters, and the tombstones in the runs `deleted`. An old page has millions of other tombstones. */
 function charsIn({ tree }: Text, whole: string, { from, to }: Stretch, deleted: ReadonlySet<number>): Char[] {
   const chars: Char[] = [];
   let run = from === 0 ? tree.blocks.nextOf(0) : tree.blocks.locate(from - 1);

@@ -67,6 +67,12 @@ export interface Part {
   readonly chars: Char[];
 }
 
+/** Splits a table's row at the pipes that are not escaped, also at deleted ones. */
+export function splitCells(row: readonly Char[]): Part[] {
+  const pipes = new Set(row.filter(({ text }, at) => text === '|' && row[at - 1]?.text !== '\\'));
+  return split(row, char => pipes.has(char));
+}
+
 export function split(chars: readonly Char[], isSeparator: (char: Char) => boolean): Part[] {
   const parts: Part[] = [{ lead: undefined, chars: [] }];
   for (const char of chars)

@@ -1,9 +1,11 @@
 /** Admins, adding a device and recovery codes, through the screens. New devices have a phone's screen. */
+import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import type { Browser, Page } from '@playwright/test';
 import { askToRemove, button, come, notice, person, pressAndFollow, takeLink } from './access-screens.ts';
 import { axeSource, faultsOf } from './axe.ts';
 import { lockWithout } from './locked.ts';
+import { releasedPath } from './released/unpack.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -363,8 +365,44 @@ test('[LOCK33] [LOCK40] a tablet that hears of a thief’s code first ends up wi
   await tablet.page.getByRole('radio', { name: latest.fingerprint }).check();
   await tablet.page.screenshot({ path: `${outputDir}/check.png` });
   await press(tablet.page, 'Continue');
+  await expect(tablet.page.getByText(`No longer in it: Ana’s computer ${label}.`)).toBeAttached();
   await expect(tablet.page.getByText('Removed for everyone.')).toBeVisible();
   await closeDialog(tablet.page);
   await expect(tablet.page.getByText(latest.fingerprint)).toBeVisible();
   await recover(latest.code);
+});
+
+test('[LOCK34] a new code outlives a lock by an open tab of version 1.0', async ({ browser, startServer }, {
+  outputDir,
+}) => {
+  await mkdir(outputDir, { recursive: true });
+  const { url } = await startServer(['--mailboxes', `${outputDir}/mailboxes`]);
+  const context = await browser.newContext({ permissions: ['local-network-access'] });
+  await context.route('**/*', route => {
+    const request = route.request();
+    const file = request.isNavigationRequest() ? '/index.html' : new URL(request.url()).pathname;
+    const path = releasedPath('c55d35de', `app${file}`);
+    return existsSync(path) ? route.fulfill({ path }) : route.continue();
+  });
+  const old = await Writer.open(context, url, 'Bo');
+  await old.type('Choir');
+  await old.page.evaluate('peerloom.session.loadMailbox().then(() => peerloom.session.mailbox.setOn(true))');
+  const ana = await come(browser, await old.shareLink(), 'Ana');
+  await ana.shows('Choir');
+  await toSettings(ana.page);
+  await press(ana.page, 'Make a recovery code');
+  const code = await ana.page.getByRole('status', { name: 'Your recovery code' }).innerText();
+  await expect(ana.page.getByRole('dialog').getByText(/from the mailbox until \d/)).toBeVisible();
+  await closeDialog(ana.page);
+  await lockWithout(old, []);
+  await expect(notice(ana)).toContainText('Bo changed who has access');
+  await expect(ana.page.getByText('Brings it back from the mailbox')).toBeVisible();
+  await ana.page.context().close();
+
+  const page = await newPhone(browser);
+  await page.goto(`${url}#/settings/add/`);
+  await page.getByRole('textbox', { name: 'Recovery code or link' }).fill(code);
+  await press(page, 'Continue');
+  await (await enter(page, 'Choir')).append(' again');
+  await old.shows('Choir again');
 });

@@ -1,5 +1,6 @@
 /** What the devices of a lock are called. A lock lists keys; names come from the log and from meetings. */
 import type { DeviceId } from '../../base/ids.ts';
+import { kindIn } from '../../space/locks/device-kind.ts';
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { words } from './words.ts';
@@ -24,6 +25,32 @@ export function namesOf(session: SpaceSession, devices: readonly DeviceId[]): re
     ...[...counts].map(([name, count]) => words.named(name, count)),
     ...(others.length < devices.length ? [words.you] : []),
     ...(unmet > 0 ? [words.unmetAmong(unmet)] : []),
+  ];
+}
+
+/** The same for removed devices. Where a device of that name stays, the removed one is named by its label. */
+export function namesOfRemoved(
+  session: SpaceSession,
+  removed: readonly DeviceId[],
+  staying: readonly DeviceId[],
+): readonly string[] {
+  const stayingNames = staying.flatMap(deviceId => knownName(session, deviceId) ?? []);
+  const statements = session.runtime?.locks.loaded?.statements;
+  const labels = new Map<DeviceId, string>();
+  for (const deviceId of removed) {
+    const name = knownName(session, deviceId);
+    if (name !== undefined && stayingNames.includes(name))
+      labels.set(
+        deviceId,
+        words.deviceOf(name, deviceLabel(statements && kindIn(statements, deviceId), deviceId)),
+      );
+  }
+  return [
+    ...labels.values(),
+    ...namesOf(
+      session,
+      removed.filter(deviceId => !labels.has(deviceId)),
+    ),
   ];
 }
 

@@ -15,6 +15,7 @@ export const words = {
   unmet: 'A device you haven’t met',
   unmetAmong: (count: number): string => `${count === 1 ? 'a device' : devicesOf(count)} you haven’t met`,
   named: (name: string, count: number): string => (count === 1 ? name : `${name} (${devicesOf(count)})`),
+  deviceOf: (name: string, label: string): string => `${name}’s ${label}`,
   founder: 'the person who started this space',
   failed: 'That didn’t load. Try again.',
 

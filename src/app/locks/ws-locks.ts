@@ -14,7 +14,7 @@ import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { lockIcon } from './icons.ts';
 import { keepNews, newsOf, type LockNews } from './lock-news.ts';
-import { namesOf, deviceLabel, knownName } from './names.ts';
+import { namesOf, namesOfRemoved, deviceLabel, knownName } from './names.ts';
 import { words as all, type Pair } from './words.ts';
 import { styles } from './ws-locks.styles.ts';
 import './ws-new-lock.ts';
@@ -171,7 +171,11 @@ export class WsLocks extends LitElement {
           ? words.readingOn(who)
           : words.changed(
               who,
-              namesOf(session, went),
+              namesOfRemoved(
+                session,
+                went,
+                lock.devices.map(({ deviceId }) => deviceId),
+              ),
               isLockHandedOver,
               isLockPending === true ? undefined : stillOpen,
             ),

@@ -35,7 +35,7 @@ export const lockPlants = [
     ["record.type === 'lock').sort(byId);", "record.type === 'lock');"],
     ['!before.has(batch.id)).sort(byId);', '!before.has(batch.id));'],
   ),
-  plant('lock1-nobody-asks', 0, 'a device that is told of a later lock does not ask for it', notes, [
+  plant('lock1-nobody-asks', 1, 'a device that is told of a later lock does not ask for it', notes, [
     'asks || lacked.length > 0 ?',
     'lacked.length > 0 ?',
   ]),
@@ -81,7 +81,7 @@ export const lockPlants = [
   ),
   plant(
     'lock5-removed-listed-again',
-    9,
+    16,
     'the next lock lists every device that has a log',
     'src/replica/locks/new-lock.ts',
     [' && gate?.mayWrite(body.deviceKey) !== false', ''],

@@ -19,6 +19,7 @@ const sheetId = '5e'.repeat(16) as DocumentId;
 /** The last is kept for `throughMailbox`. */
 const seats = 400;
 const visitMs = 20_000;
+const roundsMax = 4;
 
 const sheetOf = ({ runtime }: Member) => runtime.documents.valuesOf(sheetId);
 const hallOf = (member: Member) => readBookables(sheetOf(member).document, sheetId)[0];
@@ -28,6 +29,14 @@ interface Booking {
   readonly wish: string;
   readonly place: number;
   wasConfirmed: boolean;
+}
+
+/** The signer of a lock that removes the deciders takes their place. If it is lost first, a person has to (AGREE28). */
+function waitsForLostSigner({ runtime: { locks, replica }, group }: Member, all: readonly Member[]): boolean {
+  return (
+    group.decisions.record.areDecidersRemoved(replica.removedDevices) === true &&
+    !all.some(({ runtime }) => runtime.replica.deviceId === locks.state.lock?.deviceId)
+  );
 }
 
 export class Bookings {
@@ -141,8 +150,9 @@ export class Bookings {
     for (let round = 0; ; round++) {
       for (let ms = 0; ms < visitMs && !isAnswered(); ms += 2000) await this.#world.sleep(2000);
       if (isAnswered()) return;
+      if (round === roundsMax && waitsForLostSigner(founder, all) && this.takeOver(founder)) continue;
       must(
-        round < 4,
+        round < roundsMax,
         'bookings go through the mailbox',
         () => `${founder.name} has no answer, and all have visited`,
       );

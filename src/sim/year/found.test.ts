@@ -31,6 +31,14 @@ test.each([['[LOCK33] a device that has not heard of a theft does not vouch for 
   },
 );
 
+test(
+  '[AGREE28] a person takes over when the device that has removed the decider is lost too',
+  { tags: 'rest' },
+  async () => {
+    expect((await runYear(planYear('33341'))).violation).toBeUndefined();
+  },
+);
+
 test('a hundred seeds have every combination of packing, compacting and erasing', () => {
   const all = Array.from({ length: 100 }, (_, seed) => settingsOf(String(seed)));
   const combinations = all.map(({ longLogBatches, compacts, erases }) =>

@@ -272,6 +272,23 @@ test('[AGREE20] a hold is over when its time of day is, though nobody decided me
   expect(bo.client.heldUntilMs('held')).toBeUndefined();
 });
 
+test('[AGREE26] a takeover on a full disk deposes nobody', async () => {
+  const { world, tabs } = await five();
+  grown(world, tabs);
+  const taker = tabs.find(tab => !tab.group.view().voters.some(({ isSelf }) => isSelf))!;
+  const others = tabs.filter(tab => tab !== taker);
+  world.split(taker);
+  world.until(() => taker.group.recoverable() === undefined);
+  taker.diskFails = true;
+  expect(taker.group.recover()).toBeUndefined();
+  world.heal();
+  world.pass(10_000);
+  taker.kill();
+  expect(others.map(tab => tab.group.view().epoch)).toEqual([1, 1, 1, 1]);
+  book(others[0]!, 'later');
+  world.until(() => stateOf(others[0]!, 'later') === 'confirmed');
+});
+
 test('[AGREE9] a majority lost for good: a person begins anew where most is known, and the old quorum freezes when it returns', async () => {
   const { world, tabs } = await five();
   grown(world, tabs);

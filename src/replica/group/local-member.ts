@@ -3,6 +3,7 @@
  * effects on the disk and the links. Raft is safe only if a member remembers its votes, so after a
  * lost or copied store, and in each new epoch, the member is replaced by one with a new id.
  */
+import { toHex } from '../../base/bytes.ts';
 import { Driver, emptyLog, inheritedLog, type DriverEffect } from '../../consensus/raft/driver.ts';
 import type { StoredLog } from '../../consensus/raft/log-storage.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
@@ -98,17 +99,22 @@ export class LocalMember {
     this.#charterId = charterIdOf(this.#host.crypto, seat.charter);
     this.writes.write(this.#writer.begin(seat), () => {
       this.#start(seat);
-      if (seat.charter.locksHash !== undefined) this.#parts.sender.charter(seat.charter);
+      if (this.#waitsForDisk(seat.charter)) this.#parts.sender.charter(seat.charter);
     });
     if (this.announcedCharter !== undefined) this.#parts.sender.charter(seat.charter);
   }
-  /**
-   * The charter to send to peers. Under a lock it is withheld until it is on disk: peers discard
-   * their logs when they receive it, and this tab may be closed at any moment.
-   */
+  /** The charter to send to peers. */
   get announcedCharter(): Charter | undefined {
     const charter = this.#seat?.charter;
-    return charter?.locksHash !== undefined && this.#driver === undefined ? undefined : charter;
+    return charter && this.#driver === undefined && this.#waitsForDisk(charter) ? undefined : charter;
+  }
+  /**
+   * Peers discard their logs when they receive a charter that replaces theirs. If this tab then closed without having
+   * stored it, the new epoch would have no voter (AGREE26).
+   */
+  #waitsForDisk({ locksHash, record }: Charter): boolean {
+    const isOwnTakeover = record.before > 0 && record.signer === toHex(this.#host.deviceKey);
+    return isOwnTakeover || locksHash !== undefined;
   }
   #start(seat: Seat): void {
     const { random } = this.#parts.config;

@@ -91,14 +91,15 @@ async function applyEverywhere(
 }
 
 function noticeOf(person: Person, runtime: SpaceRuntime): Notice | undefined {
-  // The answer to an offer may settle these questions, or bring what is needed to answer them.
-  if (runtime.locks.state.offer !== undefined) return undefined;
+  const { offer } = runtime.locks.state;
+  // The answer to an admin's offer may settle these questions, or bring what is needed to answer them.
+  if (offer?.isByAdmin === true) return undefined;
   const { current, devices, lost } = person.record;
   const report = (): void => void (location.hash = lostHref);
   const nameOf = (key: PublicKey): string =>
     deviceLabel(devices.find(one => one.key === key)?.kind, deviceOf(key));
   const [inside] = stillIn(runtime, lost);
-  if (inside !== undefined && lossStateOf(runtime, undefined, lost) === 'in')
+  if (inside !== undefined && lossStateOf(runtime, undefined, lost) === 'in' && offer === undefined)
     return {
       ...words.stillIn,
       urgency: 'urgent',

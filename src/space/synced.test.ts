@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
 import { readOptions as readPeerOptions } from '../../headless/options.ts';
 import { readOptions } from '../../signaling-server/options.mjs';
+import { VirtualDevice } from '../sim/year/device.ts';
+import { VirtualWorld } from '../sim/year/world.ts';
 import { serversOf, SpaceClosed } from './node.ts';
 import { soon, useSpaces } from './spaces.testing.ts';
+import { Synced } from './synced.ts';
 
 const { open, signaling } = useSpaces();
 
@@ -28,6 +31,32 @@ test(
     await Promise.all([expect(bo.whenSynced()).rejects.toThrow(SpaceClosed), bo.close()]);
   },
 );
+
+test('a newcomer who gets the space through another is not synced by its first batch', async () => {
+  const world = new VirtualWorld(1);
+  await world.run(async () => {
+    const ana = new VirtualDevice(world, 'Ana');
+    const link = (await ana.open()).locks.shareLink();
+    ana.append('milk');
+    await ana.runtime.close();
+    const bo = new VirtualDevice(world, 'Bo', link);
+    const { driver, locks } = await bo.open();
+    const synced = new Synced(driver, locks, new Map());
+    const seen = new Set<string>();
+    driver.subscribe(() => {
+      if (synced.holds(driver.replica.status())) seen.add(bo.page.text());
+    });
+    await new VirtualDevice(world, 'Cy', link).open();
+    await world.sleep(3000);
+    const { mesh } = bo.runtime.platform.network;
+    mesh.subscribe(event => {
+      if (event.type === 'met') mesh.setLink(event.session, false);
+    });
+    await ana.open();
+    await world.sleep(5000);
+    expect([...seen]).toEqual(['milk']);
+  });
+});
 
 test('the status keeps its identity until it changes, and signaling is off without servers', async () => {
   const space = await open('ana', { signaling: [], store: false });

@@ -21,7 +21,8 @@ export class Synced {
     driver.subscribe(() => {
       for (const link of driver.replica.links) {
         if (link.resyncing || link.silent) this.#caughtUp.delete(link);
-        else if (!this.#caughtUp.has(link) && link.clock.ahead === 0) this.#caughtUp.add(link);
+        else if (!this.#caughtUp.has(link) && link.clock.ahead === 0 && this.#hasHistory)
+          this.#caughtUp.add(link);
       }
     });
   }
@@ -31,8 +32,15 @@ export class Synced {
     if (replica.verification.type === 'promised') return false;
     const links = online ? [...replica.links].filter(link => !link.resyncing && !link.silent) : [];
     if (links.length === 0) return copies.known === 1 && this.#locks.state.isFounder;
-    if (!links.every(link => this.#caughtUp.has(link))) return false;
-    // Two newcomers who have met only each other hold nothing but their certificates and names.
+    return links.every(link => this.#caughtUp.has(link));
+  }
+
+  /**
+   * Newcomers who have met only each other hold nothing but their certificates and names. Their link is
+   * not latched yet, because the space may still arrive through it.
+   */
+  get #hasHistory(): boolean {
+    const { replica } = this.#driver;
     const { founder, lock } = this.#locks.state;
     if (founder !== undefined || lock !== undefined) return true;
     return [...replica.clock].some(

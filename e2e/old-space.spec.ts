@@ -60,6 +60,8 @@ test('the founder is asked once whether to compact', async ({ browser, server })
   const { page } = await Writer.open(context, server.url, 'Ana');
   await fill(page, keysOf(3200), 1, false);
   const offer = page.getByRole('region', { name: 'Compact this space' });
+  // Tips wait for each other, and the one about a recovery code may come first.
+  await page.addLocatorHandler(page.getByRole('button', { name: 'No thanks' }), button => button.click());
   await expect(async () => {
     await context.clock.fastForward(100_000);
     await expect(offer).toBeVisible({ timeout: 2000 });

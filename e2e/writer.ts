@@ -244,7 +244,12 @@ export class Writer {
   /** Opens what stands beside the page, at this tab. */
   async beside(tab: 'People' | 'Comments' | 'History'): Promise<void> {
     const wanted = this.page.getByRole('tab', { name: tab });
-    if (!(await wanted.isVisible())) await this.page.getByRole('button', { name: /^People, / }).click();
+    const opener = this.page.getByRole('button', { name: /^People, /, expanded: false });
+    // The panel loads late, and opens by itself when somebody comes. A click at that moment closes it.
+    await expect(async () => {
+      if (await opener.isVisible()) await opener.click({ timeout: 5000 });
+      await expect(wanted).toBeVisible({ timeout: 2000 });
+    }).toPass({ timeout: 150_000 });
     await wanted.click();
   }
 

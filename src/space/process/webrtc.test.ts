@@ -11,6 +11,7 @@ const job = `
   register();
   const { openSpace } = await import(${JSON.stringify(new URL('../node.ts', import.meta.url))});
   const space = await openSpace(workerData);
+  await space.whenSynced();
   space.page.insert(0, 'x');
   await space.whenDelivered();
   await space.close();`;

@@ -72,7 +72,8 @@ export class DecisionRecord {
   readonly #byResource = new Map<string, Map<string, Entry>>();
   /** By wish: a confirmation that a concurrent entry outranks. */
   readonly #outranked = new Map<string, Entry>();
-  #deciders: Deciders | undefined;
+  /** The siblings of the deciders' register, the latest last. */
+  #allDeciders: readonly Deciders[] = [];
   #latest: Position | undefined;
   #lock: unknown;
   /** By `locksHash`. A later lock ranks higher, and an unknown one as 1. */
@@ -165,8 +166,17 @@ export class DecisionRecord {
     // Locks of earlier roots have no order here. Stopping by a guess could leave nobody who decides.
     const [theirs, ours] = [latest, own].map(({ locksHash }) => this.#lockRanks.get(locksHash));
     const isGuess = latest.locksHash !== own.locksHash && ours === undefined && theirs !== inForceRank;
-    if (isGuess && (theirs === undefined || latest.epoch <= own.epoch)) return undefined;
+    if (isGuess && (theirs === undefined || latest.epoch <= own.epoch) && !this.#hasEnded(own))
+      return undefined;
     return { epoch: latest.epoch % epochsMax, deciders: this.#latestDeciders?.devices ?? [] };
+  }
+  /** Needs no order of locks: a later leader has overwritten its deciders, or its own lock has a higher epoch. */
+  #hasEnded(epoch: Position): boolean {
+    const orders = this.#allDeciders.map(deciders => Math.sign(this.#compareEpochs(deciders, epoch)));
+    if (orders.includes(1) && !orders.includes(0)) return true;
+    return [...this.#allDeciders, ...this.#entries.values()].some(
+      other => other.locksHash === epoch.locksHash && this.#compareEpochs(other, epoch) > 0,
+    );
   }
   /** Undefined unless they are recorded. */
   deciders(): readonly DeviceId[] | undefined {
@@ -174,7 +184,7 @@ export class DecisionRecord {
     return this.#latestDeciders?.devices;
   }
   get #latestDeciders(): Deciders | undefined {
-    const deciders = this.#deciders;
+    const deciders = this.#allDeciders.at(-1);
     return deciders && this.#compareEpochs(deciders, this.#latest ?? deciders) === 0 ? deciders : undefined;
   }
   /**
@@ -191,7 +201,7 @@ export class DecisionRecord {
   /** For the leader. `isImplied`: they are what an empty record means, the founder alone. */
   writeDeciders(devices: readonly DeviceId[], isImplied: boolean): void {
     this.#read();
-    const [known, own] = [this.#deciders, this.#position];
+    const [known, own] = [this.#allDeciders.at(-1), this.#position];
     if (own === undefined || (known === undefined ? isImplied : this.#isLater(known))) return;
     if (
       known !== undefined &&
@@ -199,8 +209,18 @@ export class DecisionRecord {
       String(known.devices) === String(devices)
     )
       return;
+    this.#setDeciders({ ...own, devices });
+  }
+  /** For a member that has followed an epoch whose leader can no longer record it (AGREE34). */
+  writeFollowed(devices: readonly DeviceId[]): void {
+    this.#read();
+    const own = this.#epoch;
+    if (own !== undefined && (this.#latest === undefined || this.#compareEpochs(this.#latest, own) < 0))
+      this.#setDeciders({ ...own, devices });
+  }
+  #setDeciders(deciders: Deciders): void {
     this.#host.transact(this.documentId, ({ root }) =>
-      root.mvRegister(decidersKey).set(encodeDeciders({ ...own, devices })),
+      root.mvRegister(decidersKey).set(encodeDeciders(deciders)),
     );
   }
 
@@ -323,11 +343,12 @@ export class DecisionRecord {
       this.#byResource.set(entry.resource, alike.set(wish, entry));
     }
     this.#stale.clear();
-    const deciders = document.root
+    this.#allDeciders = document.root
       .mvRegister(decidersKey)
       .values()
-      .flatMap(value => decodeDeciders(value) ?? []);
-    this.#latest = this.#deciders = deciders.sort(this.#compare).at(-1);
+      .flatMap(value => decodeDeciders(value) ?? [])
+      .sort(this.#compare);
+    this.#latest = this.#allDeciders.at(-1);
     for (const entry of this.#entries.values())
       if (this.#latest === undefined || this.#compare(entry, this.#latest) > 0) this.#latest = entry;
   }

@@ -1,5 +1,6 @@
 /** Submits the booking requests of all sheets to the group, also those of devices that are away. */
-import { catalogueIdOf, isId, type DocumentId } from '../../base/ids.ts';
+import { fromHex } from '../../base/bytes.ts';
+import { catalogueIdOf, deviceIdOf, isId, type DocumentId } from '../../base/ids.ts';
 import { isAmong, WishDesk, type Asker, type Sheets } from '../../bookings/wish-desk.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import type { Service } from '../runtime/service.ts';
@@ -80,15 +81,29 @@ export class BookingService implements Service {
     const isPromised = this.#runtime.replica.history?.promised !== undefined;
     if (this.#wasPromised && !isPromised) this.desk?.look();
     this.#wasPromised = isPromised;
-    const { group, deviceId } = this.#runtime.replica;
+    const { group } = this.#runtime.replica;
     if (!this.#isChanged || group === undefined) return;
     this.#isChanged = false;
     group.setMeetsRarely(this.usesMailbox);
-    const { role, voters, epoch, isPaused } = group.view();
-    if (role !== 'leader' || isPaused || this.#sheets?.list().length === 0) return;
+    if (this.#sheets?.list().length !== 0) this.#recordDeciders();
+  }
+  #recordDeciders(): void {
+    const { group, gate, deviceId } = this.#runtime.replica;
+    if (group?.charter === undefined) return;
+    const { role, voters, isPaused } = group.view();
+    if (isPaused) return;
+    const { record } = this.#group.decisions;
+    const { epoch, member, signer } = group.charter.record;
     const devices = voters.flatMap(voter => voter.deviceId ?? []);
-    const isFounder = epoch === 1 && group.charter?.record.member === voters[0]?.member;
-    this.#group.decisions.record.writeDeciders(devices, isFounder && String(devices) === deviceId);
+    if (role === 'leader') {
+      const isFounder = epoch === 1 && member === voters[0]?.member;
+      record.writeDeciders(devices, isFounder && String(devices) === deviceId);
+    } else if (gate?.access.writers.has(signer) === false) {
+      // The lock may have cut off the signer's entry. Then everybody would go on waiting for this device.
+      const recorded = record.deciders() ?? [this.#runtime.locks.state.founder];
+      if (recorded.includes(deviceId))
+        record.writeFollowed(devices.length > 0 ? devices : [deviceIdOf(nobleCrypto, fromHex(signer))]);
+    }
   }
   detach(): void {
     this.close();

@@ -29,8 +29,12 @@ export async function visit(world: VirtualWorld, member: Member, text = ''): Pro
   await world.sleep(5000);
   await member.runtime.close();
 }
-export async function keepOnly(world: VirtualWorld, { runtime }: Member, staying: Member): Promise<void> {
-  const stay = [staying.runtime.replica.deviceId];
+export async function keepOnly(
+  world: VirtualWorld,
+  { runtime }: Member,
+  ...staying: Member[]
+): Promise<void> {
+  const stay = staying.map(member => member.runtime.replica.deviceId);
   expect(await runtime.locks.lock({ stay, name: 'Ana' })).toEqual({ ok: true });
   await world.sleep(5000);
 }

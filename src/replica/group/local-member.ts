@@ -110,7 +110,8 @@ export class LocalMember {
   }
   /**
    * Peers discard their logs when they receive a charter that replaces theirs. If this tab then closed without having
-   * stored it, the new epoch would have no voter (AGREE26).
+   * stored it, the new epoch would have no voter (AGREE26). A first charter replaces no log. It is sent at once,
+   * as released versions do (LOCK13), so that shared Lab links replay unchanged.
    */
   #waitsForDisk({ locksHash, record }: Charter): boolean {
     const isOwnTakeover = record.before > 0 && record.signer === toHex(this.#host.deviceKey);

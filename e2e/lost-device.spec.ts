@@ -15,7 +15,19 @@ const closeDialog = (page: Page) =>
 const toSettings = (page: Page) => page.evaluate(() => (location.hash = '#/settings'));
 const newPhone = async (browser: Browser) =>
   (await browser.newContext({ viewport: { width: 390, height: 800 } })).newPage();
+const switchMailboxOn = ({ page }: Writer) =>
+  page.evaluate('peerloom.session.loadMailbox().then(() => peerloom.session.mailbox.setOn(true))');
 
+async function enterCode(page: Page, code: string): Promise<void> {
+  await page.getByRole('textbox', { name: 'Recovery code or link' }).fill(code);
+  await press(page, 'Continue');
+}
+async function phoneWithCode(browser: Browser, url: string, code: string): Promise<Page> {
+  const page = await newPhone(browser);
+  await page.goto(`${url}#/settings/add/`);
+  await enterCode(page, code);
+  return page;
+}
 async function found(browser: Browser, url: string, name: string, text: string): Promise<[Writer, string]> {
   const founder = await come(browser, url, name);
   await founder.type(text);
@@ -119,10 +131,7 @@ test('[LOCK31] five locks after printing a code, a founder recovers, also a late
     await expect(page.getByText('Brings it back from the mailbox')).toBeVisible();
   await Promise.all([ana, bo].map(({ page }) => page.context().close()));
 
-  const page = await newPhone(browser);
-  await page.goto(`${url}#/settings/add/`);
-  await page.getByRole('textbox', { name: 'Recovery code or link' }).fill(code);
-  await press(page, 'Continue');
+  const page = await phoneWithCode(browser, url, code);
   await expect(page.getByRole('dialog').getByRole('link')).toHaveCount(2);
   const back = await Writer.open(eli.page.context(), url);
   await removes(await enter(page, 'Choir'), back, 'Eli');
@@ -214,10 +223,7 @@ test('[LOCK37] [LOCK40] a stolen founder’s device leaves two spaces in one ste
   };
   const [stolen, choir] = await found(browser, url, 'Ana', 'Choir');
   const [garden, link] = await found(browser, url, 'Bo', 'Garden');
-  for (const one of [stolen, garden])
-    await one.page.evaluate(
-      'peerloom.session.loadMailbox().then(() => peerloom.session.mailbox.setOn(true))',
-    );
+  for (const one of [stolen, garden]) await switchMailboxOn(one);
   const bo = await Writer.open(garden.page.context(), choir);
   const ana = await Writer.open(stolen.page.context(), link);
   await ana.shows('Garden');
@@ -232,10 +238,6 @@ test('[LOCK37] [LOCK40] a stolen founder’s device leaves two spaces in one ste
   expect((await ana.page.pdf()).includes('/Font')).toBe(true);
   await ana.page.close();
 
-  const enterCode = async (on: Page, text: string): Promise<void> => {
-    await on.getByRole('textbox', { name: 'Recovery code or link' }).fill(text);
-    await press(on, 'Continue');
-  };
   const gardenUrl = garden.page.url();
   await garden.page.evaluate(() => (location.hash = '#/settings/add/'));
   await enterCode(garden.page, code);
@@ -315,18 +317,13 @@ test('[LOCK33] [LOCK40] a tablet that hears of a thief’s code first ends up wi
   };
   const replace = ['Replace the recovery code…', 'Replace it'];
   const recover = async (code: string): Promise<Page> => {
-    const page = await newPhone(browser);
-    await page.goto(`${url}#/settings/add/`);
-    await page.getByRole('textbox', { name: 'Recovery code or link' }).fill(code);
-    await press(page, 'Continue');
+    const page = await phoneWithCode(browser, url, code);
     await page.getByRole('dialog').getByRole('link', { name: 'Choir' }).click();
     await expect(page.getByRole('textbox', { name: 'Page' })).toContainText('Choir');
     return page;
   };
   const [stolen] = await found(browser, url, 'Ana', 'Choir');
-  await stolen.page.evaluate(
-    'peerloom.session.loadMailbox().then(() => peerloom.session.mailbox.setOn(true))',
-  );
+  await switchMailboxOn(stolen);
   const label = (await stolen.page.evaluate<string>('peerloom.session.deviceId')).slice(0, 4).toUpperCase();
   const report = async (page: Page): Promise<void> => {
     await page.getByRole('checkbox', { name: label }).check();
@@ -386,7 +383,7 @@ test('[LOCK34] a new code outlives a lock by an open tab of version 1.0', async 
   });
   const old = await Writer.open(context, url, 'Bo');
   await old.type('Choir');
-  await old.page.evaluate('peerloom.session.loadMailbox().then(() => peerloom.session.mailbox.setOn(true))');
+  await switchMailboxOn(old);
   const ana = await come(browser, await old.shareLink(), 'Ana');
   await ana.shows('Choir');
   await toSettings(ana.page);
@@ -399,10 +396,42 @@ test('[LOCK34] a new code outlives a lock by an open tab of version 1.0', async 
   await expect(ana.page.getByText('Brings it back from the mailbox')).toBeVisible();
   await ana.page.context().close();
 
-  const page = await newPhone(browser);
-  await page.goto(`${url}#/settings/add/`);
-  await page.getByRole('textbox', { name: 'Recovery code or link' }).fill(code);
-  await press(page, 'Continue');
+  const page = await phoneWithCode(browser, url, code);
   await (await enter(page, 'Choir')).append(' again');
   await old.shows('Choir again');
+});
+
+test('[LOCK40] a report that a reload interrupts is finished in a second tab', async ({
+  browser,
+  server,
+}) => {
+  const [ana, link] = await found(browser, server.url, 'Ana', 'Choir');
+  const second = await Writer.open(ana.page.context(), link);
+  await toSettings(ana.page);
+  await press(ana.page, 'Make a recovery code');
+  const code = await ana.page.getByRole('status', { name: 'Your recovery code' }).innerText();
+  await expect(ana.page.getByRole('dialog')).toContainText('Needs a mailbox, another device');
+  await closeDialog(ana.page);
+  const lost = await enter(await phoneWithCode(browser, server.url, code), 'Choir');
+  await lost.append(' sings');
+  await second.shows('Choir sings');
+  await lost.page.close();
+
+  await press(ana.page, 'I lost a device…');
+  await ana.page.getByRole('checkbox', { name: /^Your / }).check();
+  // The loss is recorded, and the removal never gets as far as its lock.
+  await ana.page.evaluate('void (peerloom.session.runtime.locks.loaded.lock = () => new Promise(() => {}))');
+  await press(ana.page, 'Remove it everywhere');
+  await expect(ana.page.getByText('Not yet: removing it…')).toBeVisible();
+  await ana.page.reload();
+  const warningOn = ({ page }: Writer) => page.getByRole('region', { name: /is still in/ });
+  await expect(warningOn(ana)).toBeVisible();
+  await warningOn(second).getByRole('button').click();
+  await press(second.page, 'Remove it everywhere');
+  await expect(second.page.getByText('Removed for everyone.')).toBeVisible();
+  await expect(notice(ana)).toContainText('No longer in it');
+  await expect(warningOn(ana)).toBeHidden();
+  await expect(notice(await Writer.open(lost.page.context(), server.url))).toContainText(
+    'no longer in the space',
+  );
 });

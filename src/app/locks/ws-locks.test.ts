@@ -345,6 +345,13 @@ describe('notices', () => {
       .toHaveTextContent('No longer in it: Dee, Cy (2 devices) and a device you haven’t met.');
   });
 
+  test('a removed device is told apart from one of the same name that stays', async () => {
+    session.logged.names.set(device(6), { name: 'Ana', isAlwaysOn: false, wallMs: 0 });
+    locks.show({ lock: lockOf([0, 1, 2, 3]), removed: [device(6)] });
+    open();
+    await expect.element(notice()).toHaveTextContent(/No longer in it: Ana’s device \w{4} and Dee\./);
+  });
+
   test('an offer without this device is told; once it is accepted, the person has to decide', async () => {
     locks.show({ leftBehind: { ...signed, acceptedBy: undefined } });
     open();

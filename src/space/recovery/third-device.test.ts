@@ -96,7 +96,6 @@ test.each(['before', 'after'])(
 
 test(
   '[LOCK33] a thief’s code that the reporter never saw ends once the person confirms their own',
-  rest,
   story(async ({ world, ana }) => {
     const phone = await paired(world, ana);
     const tablet = await paired(world, ana);

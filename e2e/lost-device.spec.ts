@@ -28,6 +28,16 @@ async function phoneWithCode(browser: Browser, url: string, code: string): Promi
   await enterCode(page, code);
   return page;
 }
+async function makeCode(page: Page, ...buttons: string[]) {
+  for (const name of buttons) await press(page, name);
+  const code = await page.getByRole('status', { name: 'Your recovery code' }).innerText();
+  const line = await page.getByRole('dialog').getByText('Fingerprint:').innerText();
+  await expect(page.getByRole('dialog').getByText(/from the mailbox until \d/)).toBeVisible();
+  await closeDialog(page);
+  return { code, fingerprint: /Fingerprint: ([^.]+)/.exec(line)![1]! };
+}
+const replace = ['Replace the recovery code…', 'Replace it'];
+
 async function found(browser: Browser, url: string, name: string, text: string): Promise<[Writer, string]> {
   const founder = await come(browser, url, name);
   await founder.type(text);
@@ -307,15 +317,6 @@ test('[LOCK33] [LOCK40] a tablet that hears of a thief’s code first ends up wi
   test.slow();
   await mkdir(outputDir, { recursive: true });
   const { url } = await startServer(['--mailboxes', `${outputDir}/mailboxes`]);
-  const makeCode = async (page: Page, ...buttons: string[]) => {
-    for (const name of buttons) await press(page, name);
-    const code = await page.getByRole('status', { name: 'Your recovery code' }).innerText();
-    const line = await page.getByRole('dialog').getByText('Fingerprint:').innerText();
-    await expect(page.getByRole('dialog').getByText(/from the mailbox until \d/)).toBeVisible();
-    await closeDialog(page);
-    return { code, fingerprint: /Fingerprint: ([^.]+)/.exec(line)![1]! };
-  };
-  const replace = ['Replace the recovery code…', 'Replace it'];
   const recover = async (code: string): Promise<Page> => {
     const page = await phoneWithCode(browser, url, code);
     await page.getByRole('dialog').getByRole('link', { name: 'Choir' }).click();
@@ -434,4 +435,36 @@ test('[LOCK40] a report that a reload interrupts is finished in a second tab', a
   await expect(notice(await Writer.open(lost.page.context(), server.url))).toContainText(
     'no longer in the space',
   );
+});
+
+test('[LOCK33] denying a thief’s code says that it has ended the printed one', async ({
+  browser,
+  startServer,
+}, { outputDir }) => {
+  await mkdir(outputDir, { recursive: true });
+  const { url } = await startServer(['--mailboxes', `${outputDir}/mailboxes`]);
+  const [ana] = await found(browser, url, 'Ana', 'Choir');
+  const { page } = ana;
+  await switchMailboxOn(ana);
+  await toSettings(page);
+  const printed = await makeCode(page, 'Make a recovery code');
+  const thief = await enter(await phoneWithCode(browser, url, printed.code), 'Choir');
+  const [bo, link] = await found(browser, url, 'Bo', 'Garden');
+  const garden = await Writer.open(page.context(), link);
+  await garden.shows('Garden');
+  const codesInGarden = () =>
+    bo.page.evaluate('peerloom.session.runtime.locks.load().then(({ codes }) => codes.all().length)');
+  await expect.poll(codesInGarden).toBe(1);
+  await toSettings(thief.page);
+  await makeCode(thief.page, ...replace);
+  await expect.poll(codesInGarden).toBe(0);
+  await page.setViewportSize({ width: 390, height: 800 });
+  await press(page, 'That wasn’t me');
+  await page.getByRole('checkbox', { name: /^Your / }).check();
+  await press(page, 'Remove it everywhere');
+  await page.getByRole('radio', { name: printed.fingerprint }).check();
+  await press(page, 'Continue');
+  await expect(page.getByText('Removed for everyone.')).toBeVisible();
+  await page.screenshot({ path: `${outputDir}/ended.png` });
+  await expect(page.getByText('Your recovery code was ended here, so replace it.').first()).toBeVisible();
 });

@@ -23,13 +23,12 @@ test.each([
   if (!settings.erases) expect('compactions' in counts).toBe(settings.compacts);
 });
 
-test.each([['[LOCK33] a device that has not heard of a theft does not vouch for the thief’s code', 20_018]])(
-  '%s',
-  { tags: 'rest' },
-  async (_, seed) => {
-    expect((await runPeople(planPeople(String(seed)))).violation).toBeUndefined();
-  },
-);
+test.each([
+  ['[LOCK33] a device that has not heard of a theft does not vouch for the thief’s code', 20_018],
+  ['[LOCK33] a printout that a thief’s code has ended is replaced after the report', 35_122],
+])('%s', { tags: 'rest' }, async (_, seed) => {
+  expect((await runPeople(planPeople(String(seed)))).violation).toBeUndefined();
+});
 
 test(
   '[AGREE28] a person takes over when the device that has removed the decider is lost too',

@@ -146,7 +146,9 @@ class Neighbours {
         const stolen = maker && this.#stolen.get(maker);
         if (stolen !== undefined) {
           this.#note('deniedCodes', browser.name);
-          await browser.reportLost(stolen, browsers, printouts[0] as Printout);
+          const isCovered = await browser.reportLost(stolen, browsers, printouts[0] as Printout);
+          // The thief's code has made this device end the printed one. The dialog says to replace it.
+          if (!isCovered) printouts.unshift(await browser.makeCode());
         }
         await browser.close();
       }

@@ -1,4 +1,5 @@
 /** What is said about who may read and write. A pair is a strong sentence and the rest. */
+import { errorMessage } from '../../base/errors.ts';
 import type { LockRefusal } from '../../space/locks/locks.ts';
 import { countOf, listOf } from '../../ui/quantities.ts';
 import { dayOf, whenOf } from '../../ui/when.ts';
@@ -18,6 +19,7 @@ export const words = {
   deviceOf: (name: string, label: string): string => `${name}’s ${label}`,
   founder: 'the person who started this space',
   failed: 'That didn’t load. Try again.',
+  failedBecause: (error: unknown): string => `That didn’t work: ${errorMessage(error)}.`,
 
   reader: {
     mark: 'You can read',

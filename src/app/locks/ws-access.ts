@@ -76,7 +76,7 @@ export class WsAccess extends LitElement {
       if (refusal !== undefined) this.failure = all.refused[refusal];
     } catch (error) {
       console.error(error);
-      this.failure = all.failed;
+      this.failure = all.failedBecause(error);
     }
     this.isLocking = false;
   }

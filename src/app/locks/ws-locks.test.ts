@@ -298,6 +298,20 @@ describe('Share', () => {
     await expect.poll(stays).toEqual([[1, 2, 5]]);
   });
 
+  test('says why it cannot list the devices for a new link, until it can', async () => {
+    locks.show({ lock: lockOf([0, 1, 2, 3]) });
+    locks.candidates = () => Promise.reject(new Error('this device is still waiting for the history'));
+    open();
+    await button('Share').click();
+    await page.getByText('Manage links').click();
+    await button('Make a new link…').click();
+    const cause = page.getByText('this device is still waiting for the history');
+    await expect.element(cause).toBeVisible();
+    locks.candidates = () => Promise.resolve(locks.others);
+    session.show(status(together, { peers: [peer(1)] }), ['Ana']);
+    await expect.element(cause).not.toBeInTheDocument();
+  });
+
   test('gives no link while there are two locks', async () => {
     locks.show({ lock: { ...lockOf([0, 1, 2, 3]), isSeveral: true } });
     open();

@@ -138,6 +138,7 @@ export class WsNewLock extends LitElement {
       }
       if (asked !== this.#following.target || this.step !== 'choosing') return;
       const before = this.rows;
+      if (before === undefined) this.failure = '';
       if (candidates.length !== before?.length)
         this.#pairings =
           this.#parts && lostOf(asked).length > 0 ? pairingsOf(this.#parts, lostOf(asked)) : [];
@@ -160,7 +161,7 @@ export class WsNewLock extends LitElement {
       this.rows = rows.sort((a, b) => rank(a) - rank(b) || (a.name ?? '').localeCompare(b.name ?? ''));
     } catch (error) {
       console.error(error);
-      this.failure = all.failed;
+      this.failure = all.failedBecause(error);
     }
   }
 

@@ -1,6 +1,7 @@
 /** Runs the steps of a plan on real runtimes. */
 import { assertNever } from '../../base/assert.ts';
 import { copyLog } from '../../space/backup/copy-log.ts';
+import type { Candidate } from '../../space/locks/locks.ts';
 import { within } from '../../space/until.ts';
 import { Checkers } from './checkers.ts';
 import { Guests } from './guests.ts';
@@ -409,13 +410,29 @@ export class Club {
     await founder.visit();
     const { driver, locks } = founder.runtime;
     const link = locks.shareLink();
-    const listed = (await locks.candidates()).map(({ deviceId }) => deviceId);
+    const candidates = await locks.candidates().catch((error: unknown) => {
+      if (driver.replica.verification.type !== 'promised') throw error;
+      return this.#candidatesWithHistory();
+    });
+    const listed = candidates.map(({ deviceId }) => deviceId);
     this.#checkers.unseenGuests(founder, listed);
     const stay = listed.filter(deviceId => deviceId !== removed?.runtime.replica.deviceId);
     if (!(await locks.lock({ stay, name: founder.name })).ok) return;
     if (link !== '') this.#endedLinks.push(link);
     await within(this.#world.system, 60_000, driver, () => !locks.state.isMoving);
     if (choice % 2 === 0) await this.#share(founder, this.#endedLinks.length - 1);
+  }
+
+  /** A device that has only a checkpoint makes no lock (START1). Its person asks the others to come online. */
+  async #candidatesWithHistory(): Promise<readonly Candidate[]> {
+    this.story.push(`${this.founder.name} waits for the history`);
+    for (const member of this.#members) {
+      await member.visit();
+      member.runtime.setOnline(true);
+    }
+    // If nobody has all of it, the device gives up its checkpoint after two minutes (START3).
+    await this.#world.sleep(150_000);
+    return this.founder.runtime.locks.candidates();
   }
 
   async #scratchSpace(isLeftOn: boolean): Promise<void> {

@@ -30,13 +30,12 @@ test.each([
   expect((await runPeople(planPeople(String(seed)))).violation).toBeUndefined();
 });
 
-test(
-  '[AGREE28] a person takes over when the device that has removed the decider is lost too',
-  { tags: 'rest' },
-  async () => {
-    expect((await runYear(planYear('33341'))).violation).toBeUndefined();
-  },
-);
+test.each([
+  ['[AGREE28] a person takes over when the device that has removed the decider is lost too', 33_341],
+  ['[START3] a newcomer goes on without the founder, although nobody has all of its history', 35_440],
+])('%s', { tags: 'rest' }, async (_, seed) => {
+  expect((await runYear(planYear(String(seed)))).violation).toBeUndefined();
+});
 
 test('a hundred seeds have every combination of packing, compacting and erasing', () => {
   const all = Array.from({ length: 100 }, (_, seed) => settingsOf(String(seed)));

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import type { Browser, Page } from '@playwright/test';
+import { decodeRequest } from '../src/mailbox/messages.ts';
 import { askToRemove, button, come, notice, person, pressAndFollow, takeLink } from './access-screens.ts';
 import { axeSource, faultsOf } from './axe.ts';
 import { lockWithout } from './locked.ts';
@@ -467,4 +468,43 @@ test('[LOCK33] denying a thief’s code says that it has ended the printed one',
   await expect(page.getByText('Removed for everyone.')).toBeVisible();
   await page.screenshot({ path: `${outputDir}/ended.png` });
   await expect(page.getByText('Your recovery code was ended here, so replace it.').first()).toBeVisible();
+});
+
+test('[MAIL22] a device with a fast clock is lost during a new link, and its owner goes on from a copy', async ({
+  browser,
+  startServer,
+}, { outputDir }) => {
+  await mkdir(outputDir, { recursive: true });
+  const { url } = await startServer(['--mailboxes', `${outputDir}/mailboxes`]);
+  const context = await browser.newContext();
+  await context.clock.install({ time: Date.now() + 10 * 60_000 });
+  const lost = await Writer.open(context, url, 'Ana');
+  await lost.type('Choir');
+  await switchMailboxOn(lost);
+  await toSettings(lost.page);
+  const { code } = await makeCode(lost.page, 'Make a recovery code');
+  await lost.page.getByRole('link', { name: 'Choir' }).click();
+  // The lock reaches the old mailbox, and nothing reaches the new one.
+  await context.route('**/mailbox', route => {
+    const request = decodeRequest(route.request().postDataBuffer()!);
+    const isContent = request.ok && request.value.type === 'put' && !request.value.isLock;
+    return isContent ? route.abort() : route.continue();
+  });
+  await lockWithout(lost, []);
+  await expect(notice(lost)).toContainText('Earlier links still open what was in the mailbox');
+  await context.close();
+
+  const page = await phoneWithCode(browser, url, code);
+  await expect(page.getByText('Saved as it was before access last changed')).toBeVisible();
+  await page.getByRole('dialog').getByRole('link', { name: 'Choir' }).click();
+  await expect(page.getByText('This is an older copy')).toBeVisible();
+  await page.screenshot({ path: `${outputDir}/copy.png` });
+  await page.close();
+  const ana = await Writer.open(page.context(), page.url());
+  await press(ana.page, 'Go on from this copy…');
+  await pressAndFollow(ana, 'Ask the others to go along');
+  await ana.append(' sings');
+  await button(ana, 'Share').click();
+  const bo = await come(browser, await takeLink(ana), 'Bo');
+  await bo.shows('Choir sings');
 });

@@ -4,6 +4,7 @@ import { page, userEvent } from 'vitest/browser';
 import type { Candidate, LockInForce, LockState } from '../../space/locks/locks.ts';
 import { lockNote } from '../../base/ids.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
+import { setRestored } from '../session/restored.ts';
 import { showSpace } from '../shell.ts';
 import { accessibilityFaults, faultsInTheme } from '../testing/axe.ts';
 import type { PlainLocks } from '../testing/plain-locks.ts';
@@ -31,6 +32,7 @@ beforeEach(() => {
   locks = session.plainLocks;
   localStorage.removeItem(`peerloom-lock-${session.spaceId}`);
   localStorage.removeItem(`peerloom-offer-${session.spaceId}`);
+  setRestored(session.spaceId, false);
   session.show(status(together, { peers: [peer(1), peer(2), peer(3)] }), ['Ana', 'Bo', 'Eli']);
   const nowMs = Date.now();
   session.metBefore.set(device(5), { profile: { name: 'Dee', colour: 5 }, metMs: nowMs - 2 * quietMs });
@@ -312,6 +314,14 @@ describe('Share', () => {
     await expect.element(cause).not.toBeInTheDocument();
   });
 
+  test('says why it cannot turn on reading links', async () => {
+    locks.candidates = () => Promise.reject(new Error('this device is still waiting for the history'));
+    open();
+    await shareReading();
+    await button('Turn on reading links').click();
+    await expect.element(page.getByText('this device is still waiting for the history')).toBeVisible();
+  });
+
   test('gives no link while there are two locks', async () => {
     locks.show({ lock: { ...lockOf([0, 1, 2, 3]), isSeveral: true } });
     open();
@@ -359,7 +369,7 @@ describe('notices', () => {
       .toHaveTextContent('No longer in it: Dee, Cy (2 devices) and a device you haven’t met.');
   });
 
-  test('a removed device is told apart from one of the same name that stays', async () => {
+  test('a removed device is distinguished from one of the same name that stays', async () => {
     session.logged.names.set(device(6), { name: 'Ana', isAlwaysOn: false, wallMs: 0 });
     locks.show({ lock: lockOf([0, 1, 2, 3]), removed: [device(6)] });
     open();
@@ -386,6 +396,20 @@ describe('notices', () => {
     await expect.element(page.getByRole('textbox', { name: 'Page' })).toBeVisible();
     locks.show({ isInvited: true });
     await expect.element(notice()).toHaveTextContent('Waiting for someone to answer the new link.');
+  });
+
+  describe.each(['somebody', 'nobody'])('a restored device that has met %s', met => {
+    test.each([
+      ['before', -60_000, 'This is an older copy'],
+      ['after', 60_000, 'This device is no longer in the space'],
+    ])('is left out by a lock from %s the restore', async (_, offsetMs, text) => {
+      if (met === 'nobody') session.metBefore.clear();
+      session.group.isRestored = true;
+      setRestored(session.spaceId, true);
+      locks.show({ leftOut: { ...signed, wallMs: Date.now() + offsetMs } });
+      open();
+      await expect.element(notice()).toHaveTextContent(text);
+    });
   });
 
   test('a guest with an old link is told so in place of the page', async () => {

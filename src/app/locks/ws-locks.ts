@@ -8,6 +8,7 @@ import type { DeviceId } from '../../base/ids.ts';
 import type { LeftBehind, LockState, Offer } from '../../space/locks/locks.ts';
 import { dismissReports } from '../../space/locks/removal.ts';
 import { nameOf } from '../../ui/names.ts';
+import { isRestoredSince } from '../session/restored.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
@@ -97,7 +98,8 @@ export class WsLocks extends LitElement {
     if (this.waiting) return undefined;
     if (leftBehind?.acceptedBy !== undefined)
       return this.#leftBehind(session, leftBehind, leftBehind.acceptedBy);
-    if (leftOut !== undefined && role === 'writer' && session.group.isRestored && session.met().size === 0)
+    // A lock from before the restore could not list this device. A later one has removed it.
+    if (leftOut !== undefined && role === 'writer' && isRestoredSince(session.spaceId, leftOut.wallMs))
       return line(
         words.copy,
         this.#button(words.goOnCopy, () => void this.#ask({ type: 'renew' })),

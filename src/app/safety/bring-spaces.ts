@@ -97,9 +97,11 @@ async function arrived(
   if (named !== undefined) session.setProfile({ ...session.profile(), name: named.name });
   space.names?.setName(session.profile().name);
   const deciders = decidersOf(space.runtime);
+  // A copy is restored after the lock that leaves it out, even if the signer's clock is ahead.
+  const restoredMs = Math.max(Date.now(), space.runtime.locks.state.leftOut?.wallMs ?? 0);
   // If the lost device confirmed the bookings, this one takes over.
   if (type === 'copy' || earlier.some(({ device }) => deciders.includes(deviceOf(device))))
-    setRestored(spaceId, true);
+    setRestored(spaceId, true, restoredMs);
   report(spaceId, { ...(await spaces.shelve(space)), state: words.states[type] });
 }
 

@@ -19,13 +19,19 @@ function restoredMsOf(spaceId: SpaceId): number | undefined {
   }
 }
 
-export function setRestored(spaceId: SpaceId, restored: boolean): void {
+/** False for a mark without a time. */
+export function isRestoredSince(spaceId: SpaceId, wallMs: number): boolean {
+  const restoredMs = restoredMsOf(spaceId) ?? Infinity;
+  return wallMs <= restoredMs && restoredMs < Infinity;
+}
+
+export function setRestored(spaceId: SpaceId, restored: boolean, wallMs = Date.now()): void {
   unstored.delete(spaceId);
   try {
-    if (restored) localStorage.setItem(keyOf(spaceId), String(Date.now()));
+    if (restored) localStorage.setItem(keyOf(spaceId), String(wallMs));
     else localStorage.removeItem(keyOf(spaceId));
   } catch {
-    if (restored) unstored.set(spaceId, Date.now());
+    if (restored) unstored.set(spaceId, wallMs);
   }
 }
 

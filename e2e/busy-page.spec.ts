@@ -20,8 +20,10 @@ test('[SYNC132] each letter is stored and sent while the page hears no answer', 
     const { session } = (globalThis as unknown as { peerloom: { session: SpaceSession } }).peerloom;
     while (session.status().keeping.type !== 'kept') await new Promise(resolve => setTimeout(resolve, 10));
     for (const insert of ' ferry') {
-      const end = session.page.text().length;
-      session.page.replace(end, end, insert);
+      // Each letter changes the title, and the page begins to store it in the list of spaces.
+      const name = session.page.text();
+      session.keepPlace({ lastDocument: session.firstPage, name, documents: 1, recent: [] });
+      session.page.replace(name.length, name.length, insert);
       for (const untilMs = performance.now() + 60; performance.now() < untilMs;);
     }
     alert('busy');

@@ -103,7 +103,10 @@ function diskOf({ profiles, slot, record: { spaceId } }: TabStorage, courier: Co
     load: () => readSpace(spaceId, 'load'),
     resume: () => readSpace(spaceId, 'resume'),
     scrub: (after, recordsMax) => courier.scrub(after, recordsMax),
-    commit: commit => courier.commit(commit),
+    commit: commit => {
+      if (commit.sign !== undefined) profiles.postponePlace(spaceId);
+      return courier.commit(commit);
+    },
     readKeyring: () => profiles.keyring(spaceId),
     updateKeyring: async change =>
       (await profiles.keepKeyring(spaceId, held => change(held.keyring))).keyring,

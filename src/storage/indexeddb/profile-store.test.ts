@@ -32,6 +32,25 @@ test('spaces outlive the database, and what was shown of them last; who may foun
   expect(await (await reopened()).spaces()).toEqual([{ ...space, place }]);
 });
 
+test('[SYNC132] a later place yields to an edit, and the newest is stored afterwards', async () => {
+  const profiles = await ProfileStore.open();
+  store = profiles;
+  await profiles.keepSpace(space);
+  const storedName = async () => (await profiles.space(spaceId))?.place?.name;
+  const interrupted = async (...names: string[]) => {
+    const writes = names.map(name =>
+      profiles.keepPlace(spaceId, { lastDocument: 'cd'.repeat(16) as never, name, documents: 1 }),
+    );
+    profiles.postponePlace(spaceId);
+    const meanwhile = await storedName();
+    await Promise.all(writes);
+    return [meanwhile, await storedName()];
+  };
+  expect(await interrupted('P')).toEqual(['P', 'P']);
+  expect(await interrupted('Pl', 'Pla', 'Plan')).toEqual(['P', 'Plan']);
+  expect((await (await reopened()).space(spaceId))?.place?.name).toBe('Plan');
+});
+
 test('of the copy aside, what cannot be read is no space', async () => {
   store = await ProfileStore.open();
   await store.keepSpace(space);

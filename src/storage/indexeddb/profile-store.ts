@@ -73,6 +73,8 @@ interface ProfileSchema extends DBSchema {
 
 export class ProfileStore {
   readonly #connection: Connection<ProfileSchema>;
+  /** At most one for each space: a newer place cancels the write of an older one. */
+  readonly #placeWrites = new Map<SpaceId, AbortController>();
 
   private constructor(connection: Connection<ProfileSchema>) {
     this.#connection = connection;
@@ -201,7 +203,24 @@ export class ProfileStore {
     await this.#change(spaceId, before => before && { ...before, losses }, 'strict');
   }
   async keepPlace(spaceId: SpaceId, place: SpacePlaceRecord): Promise<void> {
-    await this.#change(spaceId, before => before && { ...before, place }, 'relaxed');
+    this.postponePlace(spaceId);
+    const write = new AbortController();
+    // The first one is never postponed: without a place, a cleared space looks like a new one.
+    const signal = this.#placeWrites.has(spaceId) ? write.signal : undefined;
+    this.#placeWrites.set(spaceId, write);
+    try {
+      await this.#change(spaceId, before => before && { ...before, place }, 'relaxed', signal);
+    } catch (error) {
+      if (signal?.aborted !== true) throw error;
+      if (this.#placeWrites.get(spaceId) === write) await this.keepPlace(spaceId, place);
+    }
+  }
+  /**
+   * Aborts an unfinished `keepPlace`, which retries in a later task. A transaction stays open while its
+   * page is busy, and the Worker has to read the keyring in the same record for each edit (SYNC132).
+   */
+  postponePlace(spaceId: SpaceId): void {
+    this.#placeWrites.get(spaceId)?.abort();
   }
 
   /** Somebody has founded its group, so nobody founds it again. */
@@ -221,9 +240,19 @@ export class ProfileStore {
     spaceId: SpaceId,
     changed: (before: SpaceRecord | undefined) => SpaceRecord | undefined,
     durability: 'strict' | 'relaxed',
+    signal?: AbortSignal,
   ): Promise<SpaceRecord | undefined> {
     return this.#connection.use(async database => {
+      signal?.throwIfAborted();
       const transaction = database.transaction('spaces', 'readwrite', { durability });
+      signal?.addEventListener('abort', () => {
+        transaction.done.catch(() => undefined);
+        try {
+          transaction.abort();
+        } catch {
+          // It is committing or finished, and no longer needs the page.
+        }
+      });
       const space = changed(await transaction.store.get(spaceId));
       if (space !== undefined) await transaction.store.put(space, spaceId);
       await transaction.done;

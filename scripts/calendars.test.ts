@@ -56,6 +56,16 @@ test.each([
   expect([dates.length, remarks]).toEqual([1, [expect.stringContaining('“Choir”')]]);
 });
 
+test.each([
+  [1, [2028, 2032, 2036]],
+  [2, [2028, 2032, 2036]],
+  [3, [2028, 2040, 2052]],
+])('a series on 29 February every %i years skips common years', (interval, years) => {
+  const text = file(`DTSTART:20280229T120000Z|RRULE:FREQ=YEARLY;INTERVAL=${String(interval)};COUNT=3`);
+  const { dates } = readCalendar(text, zone, '2026-12-01', '2099-01-01');
+  expect(dates.map(({ startMs }) => startMs)).toEqual(years.map(year => Date.UTC(year, 1, 29, 12)));
+});
+
 test('generated series have the dates that node-ical finds', { tags: 'rest' }, () => {
   const stamp = (atMs: number): string => new Date(atMs).toISOString().replace(/[-:]|\.000/g, '');
   const theirs = (text: string): number[] =>
@@ -89,6 +99,8 @@ test('generated series have the dates that node-ical finds', { tags: 'rest' }, (
         `MONTHLY;BYDAY=${String(Math.ceil(start.getUTCDate() / 7))}${weekday(0)}`,
         'YEARLY',
       ][kind]!;
+      // node-ical moves a yearly 29 February to the 28th, against RFC 5545. The test above covers that day.
+      fc.pre(rule !== 'YEARLY' || !start.toISOString().includes('-02-29'));
       const event = `DTSTART;TZID=${tzid}:${stamp(start.getTime()).slice(0, -1)}|DURATION:PT1H|RRULE:FREQ=${rule};INTERVAL=${String(interval)}`;
       const all = theirs(file(`${event};COUNT=6`));
       const text = file(

@@ -15,11 +15,13 @@ import { editingOf } from '../documents/editing.ts';
 import { Note } from '../../workspace/model/notes.ts';
 import { items as pollItems } from '../documents/poll/items.ts';
 import { addAnswer, readPoll, vote } from '../../workspace/model/poll.ts';
-import { closeEntry, type Target } from '../../workspace/model/review.ts';
+import { setValue } from '../../workspace/model/edits.ts';
+import { addToReview, closeEntry, type ReviewEntry, type Target } from '../../workspace/model/review.ts';
 import { storedTitle } from '../documents/stored-title.ts';
 import { selfOf } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
+import { untypedKeyOf } from './losses.ts';
 import { entriesFor } from './open-entries.ts';
 
 const documentId = 'b0'.repeat(16) as DocumentId;
@@ -77,6 +79,57 @@ test.each<[string, (board: Board) => Target]>([
   ana.catalogue.transact(catalogue => closeEntry(catalogue, entry!));
   localStorage.clear();
   expect(review()).toEqual([]);
+});
+
+const setDescription = (session: SpaceSession, text: string) =>
+  on(session).apply(setValue(undefined, 'description', text));
+const inCatalogue = {
+  title: ({ ana, bo }: Board) => {
+    type(bo, { documentId }, '!');
+    type(ana, { documentId }, ' for May');
+  },
+  deletion: ({ ana, bo }: Board) => {
+    bo.catalogue.transact(catalogue => removeDocument(catalogue, documentId, { name: 'Bo', wallMs: 1 }));
+    ana.pageOf(documentId).replace(0, 0, 'Unseen');
+  },
+};
+
+test.each([
+  ['title', 2],
+  ['deletion', 3],
+] as const)(
+  'a lost description hides no %s whose operation has the same id, also once it is closed',
+  (kind, keystrokes) => {
+    const all = board();
+    const { ana, bo, review } = all;
+    for (let n = 1; n <= keystrokes; n++) setDescription(bo, 'Red'.slice(0, n));
+    for (let n = 1; n <= 5; n++) setDescription(ana, 'Green'.slice(0, n));
+    const [lost] = review();
+    expect(lost).toMatchObject({ type: 'value', author: bo.deviceId });
+    ana.catalogue.transact(catalogue => closeEntry(catalogue, lost!));
+    inCatalogue[kind](all);
+    expect(review()).toMatchObject([{ type: kind }]);
+    expect(untypedKeyOf(review()[0]!)).toBe(untypedKeyOf(lost!));
+  },
+);
+
+test('a loss that version 1.0 also stores shows once, and one that it closed is not added by a newcomer', () => {
+  const { ana, bo, review } = board();
+  const asInVersion1 = (entry: ReviewEntry) => ({ ...entry, key: untypedKeyOf(entry) });
+  type(ana, { documentId }, 'green');
+  type(bo, { documentId }, 'red');
+  const [entry] = review();
+  // Without this, the entry would look closed by this version too.
+  ana.catalogue.transact(catalogue => void catalogue.map('review').delete(entry!.key));
+  ana.catalogue.transact(catalogue => closeEntry(catalogue, asInVersion1(entry!)));
+  localStorage.clear();
+  expect(review()).toEqual([]);
+
+  type(ana, { documentId }, 'one');
+  type(bo, { documentId }, 'two');
+  const [next] = review();
+  ana.catalogue.transact(catalogue => addToReview(catalogue, asInVersion1(next!)));
+  expect(review()).toEqual([asInVersion1(next!)]);
 });
 
 test('a loser stays in Review although a later title has its letters around others', () => {

@@ -62,12 +62,25 @@ export function lossesIn(logged: readonly LoggedEdit[], context: LogContext): re
   ];
 }
 
+/**
+ * An operation's id is unique only within its document. A document's title and deletion are operations
+ * of the catalogue, and its other fields are its own, so their keys need the type to differ.
+ */
+function entryKey(target: Target, id: OpId, type: Register['type'] | 'deletion'): string {
+  const key = `${targetKey(target)} ${keyOf(id)}`;
+  const isWholeDocument = target.documentId !== undefined && target.node === undefined;
+  return isWholeDocument ? `${key} ${type}` : key;
+}
+
+/** The key that versions up to 1.0 give an entry of `lossesIn`. It has no type, and so may be another entry's too. */
+export const untypedKeyOf = ({ key }: ReviewEntry): string => key.split(' ', 2).join(' ');
+
 function overwritten({ target, type, writes }: Register, context: LogContext): ReviewEntry[] {
   const { winner, losers } = outcomeOf(writes);
   return losers
     .filter(({ text }) => text !== '')
     .map(({ id, text, replicaId }) => ({
-      key: `${targetKey(target)} ${keyOf(id)}`,
+      key: entryKey(target, id, type),
       // Review hides a title that the winner contains, unless it was not just the start of it.
       type:
         type === 'title' && winner?.replicaId !== replicaId && isPartOf(text, winner?.text ?? '')
@@ -92,7 +105,7 @@ function swallowed(deletion: Deletion, work: readonly Work[], context: LogContex
   const hidden = concurrent.find(one => node === undefined || [...one.keys].some(key => keys.has(key)));
   if (hidden === undefined) return [];
   const author = context.deviceOf(hidden.replicaId);
-  return [{ key: `${targetKey(target)} ${keyOf(id)}`, type: 'deletion', target, text: '', author }];
+  return [{ key: entryKey(target, id, 'deletion'), type: 'deletion', target, text: '', author }];
 }
 
 /** Sorts the operations of the log into writes of titles, deletions, and other work. */

@@ -10,7 +10,7 @@ import { heldBatches, windowOf, type Checkpoint } from '../../replica/log/concur
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { repairAfterMerge } from '../documents/repairs.ts';
 import { addToReview, closeEntry, readReview } from '../../workspace/model/review.ts';
-import { lossesIn } from '../merge/losses.ts';
+import { lossesIn, untypedKeyOf } from '../merge/losses.ts';
 import { openEntries } from '../merge/open-entries.ts';
 import { PersonCopies } from '../../workspace/model/person-copies.ts';
 import type { Replica } from '../../replica/replica.ts';
@@ -103,8 +103,12 @@ export class Upkeep {
       deviceOf: replicaId => replica.deviceOf(replicaId),
     });
     repairAfterMerge(session);
-    for (const entry of openEntries(session, found))
+    const reviewed = catalogue.document.root.gSet('reviewed');
+    for (const entry of openEntries(session, found)) {
+      // A first search also finds old losses, which an earlier version may have closed.
+      if (isFirst && reviewed.has(untypedKeyOf(entry))) continue;
       catalogue.transact(document => addToReview(document, entry));
+    }
     // An entry that is void now must not come back after the next rename.
     const entries = readReview(catalogue.document);
     const open = new Set(openEntries(session, entries));

@@ -412,6 +412,15 @@ describe('notices', () => {
     });
   });
 
+  test('an older copy can go on before the page has joined the group', async () => {
+    setRestored(session.spaceId, true);
+    const founder = 'f0'.repeat(16) as never;
+    locks.show({ founder, isFounder: false, leftOut: { ...signed, wallMs: Date.now() - 60_000 } });
+    open();
+    await page.getByRole('button', { name: 'Go on from this copy…' }).click();
+    await expect.element(page.getByRole('button', { name: 'Ask the others to go along' })).toBeVisible();
+  });
+
   test('a guest with an old link is told so in place of the page', async () => {
     session = new PlainSession('');
     session.awaitedSince = 'now';

@@ -8,7 +8,6 @@ import type { DeviceId } from '../../base/ids.ts';
 import type { LeftBehind, LockState, Offer } from '../../space/locks/locks.ts';
 import { dismissReports } from '../../space/locks/removal.ts';
 import { nameOf } from '../../ui/names.ts';
-import { isRestoredSince } from '../session/restored.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
@@ -16,6 +15,7 @@ import type { SessionView } from '../session/session-controller.ts';
 import { lockIcon } from './icons.ts';
 import { keepNews, newsOf, type LockNews } from './lock-news.ts';
 import { namesOf, namesOfRemoved, deviceLabel, knownName } from './names.ts';
+import { isOlderCopy } from './older-copy.ts';
 import { words as all, type Pair } from './words.ts';
 import { styles } from './ws-locks.styles.ts';
 import './ws-new-lock.ts';
@@ -98,8 +98,7 @@ export class WsLocks extends LitElement {
     if (this.waiting) return undefined;
     if (leftBehind?.acceptedBy !== undefined)
       return this.#leftBehind(session, leftBehind, leftBehind.acceptedBy);
-    // A lock from before the restore could not list this device. A later one has removed it.
-    if (leftOut !== undefined && role === 'writer' && isRestoredSince(session.spaceId, leftOut.wallMs))
+    if (isOlderCopy(session, state))
       return line(
         words.copy,
         this.#button(words.goOnCopy, () => void this.#ask({ type: 'renew' })),

@@ -22,6 +22,7 @@ import { tell } from '../../ui/tell.ts';
 import { filesIfAny } from '../attachments/entrance.ts';
 import { load } from '../chunks.ts';
 import { knownName, namesOf, deviceLabel } from './names.ts';
+import { isOlderCopy } from './older-copy.ts';
 import { factsOf, listedOf } from './device-facts.ts';
 import { makeLock } from './new-lock.ts';
 import {
@@ -92,7 +93,7 @@ export class WsNewLock extends LitElement {
     const asked = { session, locks, question };
     this.asked = asked;
     const { founder, role } = locks.state;
-    const isAlone = (role === 'entering' || locks.state.leftOut !== undefined) && session.group.isRestored;
+    const isAlone = isOlderCopy(session, locks.state) || (role === 'entering' && session.group.isRestored);
     // A member's own lost device needs no offer: the admins are asked.
     if (
       !isAdmin(session, locks.state) &&

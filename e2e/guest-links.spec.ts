@@ -285,7 +285,9 @@ test('200 guests behind one address count once, for two members and a tab of c55
       return guest;
     }),
   );
-  expect(new Set(guests.map(({ delivery }) => delivery))).toEqual(new Set(['sent']));
+  // A guest's page tries again after a dropped connection. No guest may be refused.
+  for (const guest of guests) if (guest.failure === 'unreachable') await guest.refresh();
+  expect(new Set(guests.map(({ delivery, failure }) => failure ?? delivery))).toEqual(new Set(['sent']));
   await bo.page.context().setOffline(false);
   await ana.writer.switchLinks(['Bo'], true);
   await Promise.all(

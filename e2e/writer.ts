@@ -245,7 +245,7 @@ export class Writer {
   async beside(tab: 'People' | 'Comments' | 'History'): Promise<void> {
     const wanted = this.page.getByRole('tab', { name: tab });
     const opener = this.page.getByRole('button', { name: /^People, /, expanded: false });
-    // The panel loads late, and opens by itself when somebody joins. A click at that moment closes it.
+    // The panel loads late, and opens automatically when somebody joins. A click at that moment closes it.
     await expect(async () => {
       if (await opener.isVisible()) await opener.click({ timeout: 5000 });
       await expect(wanted).toBeVisible({ timeout: 2000 });

@@ -24,7 +24,7 @@ export const FEATURES = [
   ['joining without a server', 'app/sharing', 'e2e/serverless.spec.ts › with the server killed'],
   ['reading links', 'app/locks', 'e2e/released-locks.spec.ts › c55d35de: the always-on folder'],
   ['removal, backup and restore', 'app/locks app/safety', 'e2e/restore.spec.ts › remove someone, back up'],
-  ['recovery codes', 'app/safety', 'e2e/lost-device.spec.ts › [LOCK31] five locks'],
+  ['recovery codes', 'app/safety', 'e2e/recovery-codes.spec.ts › [LOCK31] five locks'],
   ['erasing history', 'app/locks', 'e2e/erase.spec.ts › on a laptop'],
   ['mailboxes', 'app/mailbox', 'e2e/mailbox.spec.ts › with no two browsers open at once'],
   ['guest links', 'app/guests', 'src/guests/guests.test.ts [GUEST7] of two guests'],

@@ -4,4 +4,7 @@
  */
 import { buildCommands } from '../scripts/build-package.mjs';
 
-export default (): Promise<void> => buildCommands();
+export default async (): Promise<void> => {
+  // `npm test` has built it with the libraries.
+  if (process.env.PEERLOOM_LIBRARIES === undefined) await buildCommands();
+};

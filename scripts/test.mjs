@@ -16,9 +16,10 @@ import { ensureInstalled } from './setup.mjs';
 import { changesSince, selectionFor } from './test/changed.mjs';
 import { measureCpu } from './test/cpu-time.mjs';
 import { untestedFeatures } from './test/features.mjs';
-import { shareLibraries } from './test/libraries.mjs';
+import { reuseLibraries, shareLibraries } from './test/libraries.mjs';
 import { countLine, describeFailure, longestLines, skipLines, strictly, tierLines } from './test/results.mjs';
 import { listEndToEnd, playwright, vitest } from './test/runners.mjs';
+import { readRun, saveRun, splitByFile } from './test/saved-run.mjs';
 import { parseShard, shardOf, TIERS } from './test/tiers.mjs';
 
 /** Each returns its results. The numbers are minutes after which a runner without slow tests counts as hung. */
@@ -31,7 +32,7 @@ const PARTS = {
   plants: options => inVitest(['--project=plants'], 12, options),
   browser: options => inVitest(['--project=browser'], 30, options),
   // One worker for each core: a test's pages and server fill one.
-  e2e: options => endToEnd(test => !test.isAlone, ['--workers=100%'], 42, options),
+  e2e: options => endToEnd(test => !test.isAlone, ['--workers=100%'], 55, options),
   'e2e-alone': options => endToEnd(test => test.isAlone, ['--output=test-results/alone'], 12, options),
 };
 
@@ -39,6 +40,7 @@ const PARTS = {
 const SEED_SOURCES = ['scripts/commit.mjs', 'scripts/test/fast-check.ts'];
 const SEEDED_PARTS = ['unit', 'simulation', 'browser'];
 
+const commit = () => commitSeed({ PEERLOOM_SEED: 'commit' });
 const say = line => process.stdout.write(`${line}\n`);
 const limitOf = (minutes, { tiers }) => (tiers.includes('slow') ? 10 * minutes : minutes);
 const unselected = result => ({ ...result, state: 'unselected' });
@@ -54,7 +56,8 @@ const build = () => (building ??= tool('build', 'vite', ['build', '--logLevel', 
 const size = () => tool('size', 'size-limit', []);
 
 /** Every tier needs the builds, but they count as tests of the first, unless they fail. */
-async function buildAll({ tiers }) {
+async function buildAll({ tiers, savedTests }) {
+  if (savedTests !== undefined) return ['build', 'libraries', 'size'].map(name => unselected({ name }));
   const built = [await build(), await shareLibraries(), await size()];
   return built.map(result =>
     tiers.includes('core') || result.state === 'failed' ? result : unselected(result),
@@ -80,9 +83,13 @@ async function vitestTiers(command, args, minutes, options) {
   return all.map(test => (test.state === 'skipped' && !tiers.includes(test.tier) ? unselected(test) : test));
 }
 
+const savedTestsOf = ({ savedTests, part }) => savedTests?.filter(test => test.part === part);
+
 /** Vitest's own shards are whole files, and one file can have a hundred slow tests. So list, choose, and run by name. */
 async function slowShard(projects, minutes, options) {
-  const listed = await vitestTiers(['run'], [...projects, '--testNamePattern=^$'], minutes, options);
+  const listed =
+    savedTestsOf(options) ??
+    (await vitestTiers(['run'], [...projects, '--testNamePattern=^$'], minutes, options));
   const chosen = shardOf(
     listed.filter(({ tier }) => tier === 'slow'),
     options.shard,
@@ -99,9 +106,16 @@ async function slowShard(projects, minutes, options) {
   return [...others, ...ran.filter(test => isChosen(test) || test.state === 'failed')];
 }
 
-function inVitest(projects, minutes, options) {
+async function inVitest(projects, minutes, options) {
   const { shard, seeded, tier } = options;
   if (shard !== undefined && tier === 'slow') return slowShard(projects, minutes, options);
+  const saved = savedTestsOf(options);
+  if (saved !== undefined && !seeded && shard === undefined) {
+    const { files, others } = splitByFile(saved, options.tiers);
+    // Vitest also runs files whose path merely contains one of these.
+    const ran = files.length === 0 ? [] : await vitestTiers(['run', ...files], projects, minutes, options);
+    return [...ran, ...others.filter(({ file }) => !ran.some(test => test.file === file))];
+  }
   const command = seeded ? ['related', ...SEED_SOURCES, '--run'] : ['run'];
   if (shard !== undefined) command.push(`--shard=${shard.index}/${shard.count}`);
   return vitestTiers(command, projects, minutes, options);
@@ -118,7 +132,8 @@ async function endToEnd(isOfPart, args, minutes, options) {
   const others = all.filter(test => isOfPart(test) && !chosen.includes(test));
   if (chosen.length === 0) return others;
   // After a failed build, dist/ holds an older one.
-  if ((await build()).state !== 'passed') throw new Error('There is no build to test.');
+  if (options.savedTests === undefined && (await build()).state !== 'passed')
+    throw new Error('There is no build to test.');
   const first = await playwright(chosen, args, limitOf(minutes, options));
   const failed = first.filter(({ state, file }) => state === 'failed' && file !== undefined);
   if (process.env.CI === undefined || failed.length === 0) return [...first, ...others];
@@ -142,6 +157,8 @@ function readOptions() {
       strict: { type: 'boolean' },
       shard: { type: 'string' },
       since: { type: 'string' },
+      save: { type: 'string' },
+      reuse: { type: 'string' },
     },
   });
   const unknown = positionals.find(name => !Object.hasOwn(PARTS, name));
@@ -159,12 +176,16 @@ function readOptions() {
     throw new Error(`There is no tier "${tier}"; there are ${Object.keys(TIERS).join(', ')}.`);
   if (all && values.tier !== undefined) throw new Error('--all runs every tier, and takes no --tier.');
   const usualParts = seeded ? SEEDED_PARTS : Object.keys(PARTS);
+  const isWholeTier = positionals.length === 0 && [shard, seeded, since].every(value => value === undefined);
+  if (values.save !== undefined && !isWholeTier)
+    throw new Error('--save needs a whole tier, and takes no part, --shard or --seeded.');
   return {
     ...values,
     tiers: all ? Object.keys(TIERS) : [tier],
-    shard: shard === undefined ? undefined : parseShard(shard, commitSeed({ PEERLOOM_SEED: 'commit' })),
+    shard: shard === undefined ? undefined : parseShard(shard, commit()),
     parts: positionals.length > 0 ? positionals : usualParts,
-    isWholeTier: positionals.length === 0 && [shard, seeded, since].every(value => value === undefined),
+    isWholeTier,
+    savedTests: values.reuse === undefined ? undefined : readRun(values.reuse, commit()),
   };
 }
 
@@ -186,7 +207,7 @@ async function runParts(names, options) {
       PARTS[part]({ ...options, part }).catch(error => [failureOf(part, error)]),
     );
     const own = options.strict ? value.map(strictly) : value;
-    results.push(...own);
+    results.push(...own.map(result => ({ ...result, part })));
     if (cpuSeconds !== undefined) cpuSecondsInAll = (cpuSecondsInAll ?? 0) + cpuSeconds;
     const line = `${part} took ${timesOf(startedMs, cpuSeconds)} (${countLine(own)})`;
     partLines.push(`  ${line}`);
@@ -222,6 +243,7 @@ try {
   say(`Seed ${commitSeed()}`);
   if (options.shard !== undefined) say(`Shard ${options.shard.index}/${options.shard.count}`);
   await ensureInstalled();
+  if (options.savedTests !== undefined) reuseLibraries();
   if (options.parts.some(part => /^(?:browser|e2e)/.test(part))) ensureChromium();
   if (options.since === undefined) {
     // The browser tests run one page at a time and often wait for a frame, which leaves a core free.
@@ -232,6 +254,9 @@ try {
     await runParts(['e2e', 'e2e-alone'], options);
   } else await runChanged(options.since);
   if (options.isWholeTier) results.push(...untestedFeatures(results));
+  // After a failure, the builds or the list may be incomplete.
+  if (options.save !== undefined && results.every(({ state }) => state !== 'failed'))
+    saveRun(options.save, commit(), results);
 } catch (error) {
   results.push(failureOf('npm test', error));
 }

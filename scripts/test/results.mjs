@@ -5,6 +5,9 @@
  * @property {'passed' | 'failed' | 'skipped' | 'unselected'} state `unselected`: in another tier or shard
  * @property {string} [detail] the error of a failed test, or the reason for a skipped one
  * @property {import('./tiers.mjs').Tier} [tier] absent for checks and builds, which belong to `core`
+ * @property {string} [file]
+ * @property {string[]} [titles] in Vitest: of its groups, then its own
+ * @property {string} [part]
  * @property {number} [durationMs]
  * @property {boolean} [isHung] such a result stands for a whole file
  */

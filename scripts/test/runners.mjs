@@ -77,7 +77,9 @@ export async function playwright(tests, args, minutesMax) {
   const list = join(tmpdir(), `peerloom-tests-${randomUUID()}.txt`);
   writeFileSync(list, tests.map(({ name }) => name.slice('e2e/'.length)).join('\n'));
   const timeout = `--global-timeout=${(minutesMax - 1) * 60_000}`;
-  const { exit, report = {} } = await runPlaywright([...args, `--test-list=${list}`, timeout], {
+  // With only the list, Playwright would load every file.
+  const files = new Set(tests.map(({ file }) => file));
+  const { exit, report = {} } = await runPlaywright([...files, ...args, `--test-list=${list}`, timeout], {
     shown: true,
     minutesMax,
   });

@@ -153,7 +153,10 @@ export class Club {
         if (this.#joined >= this.#plan.peopleMax) return;
         const guestName = people[this.#joined++] ?? '';
         announce(`${name} invites ${guestName}`);
-        await this.#join(guestName, await this.#share(member, choice));
+        const link = await this.#share(member, choice);
+        // Under two locks at once, Share says that there is no link. A device may have missed their merge.
+        if (link === '' && member.runtime.locks.state.lock?.isSeveral === true) return;
+        await this.#join(guestName, link);
         return;
       }
       case 'leave':

@@ -378,6 +378,21 @@ test.each(['here', 'copy'])('[MAIL22] text and attachments outlive an unfinished
   })(),
 );
 
+test(
+  '[LOCK15] a copy goes on although it keeps more devices than the unfinished lock',
+  story(async ({ world, ana, bo, code }) => {
+    await ana.openAll();
+    refuse(world, ({ isLock }) => !isLock);
+    await ana.remove(clubOn(ana), []);
+    await ana.crash();
+    world.host.intercept = undefined;
+    const next = await recovered(world, code, 'copy');
+    void locksOn(next).lock({ stay: [ana.deviceId, bo.deviceId], name: 'Ana' });
+    await world.sleep(5000);
+    expect(locksOn(next).state).toMatchObject({ lock: { deviceId: next.deviceId }, leftOut: undefined });
+  }),
+);
+
 test('the two versions of a printed code are told apart', () => {
   const secret = newCodeSecret(length => new Uint8Array(length));
   expect(([1, 2] as const).map(version => parseCode(formatCode(secret, 'a.org', version))?.version)).toEqual([

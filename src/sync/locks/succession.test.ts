@@ -111,6 +111,21 @@ describe('any other first lock', () => {
     expect(outcome(successionOf(holder(ana, emptyKeyring, old), [first]))).toEqual({ follow: [first] });
   });
 
+  test.each([1, 2])('[LOCK15] is followed by its signer, whom the founder’s root %i left out', count => {
+    const founders = club.lock(ana, [], [], older(count));
+    const own = club.lock(eli, [ana, bo], [], older(1));
+    const { follow } = successionOf(holder(eli), [founders, own]);
+    expect(follow?.locks).toEqual([own]);
+    const moved = holder(eli, went(eli, holder(eli), follow));
+    expect(outcome(successionOf(moved, [founders, own]))).toEqual({});
+    expect(outcome(successionOf(holder(ana), [founders, own])).follow).toEqual([founders]);
+  });
+
+  test('[LOCK14] gives way to a lock of the founder that lists its signer', () => {
+    const own = club.lock(bo, [], [], older(1));
+    expect(outcome(successionOf(holder(bo), [first, own]))).toEqual({ follow: [first] });
+  });
+
   test('[LOCK15] is none if it was declined, comes from a removed device, or is from a time that was left', () => {
     const under = club.keyringUnder(first);
     expect(outcome(successionOf(holder(cy, withDeclined(under, rootOf(byBo))), [first, byBo]))).toEqual({});

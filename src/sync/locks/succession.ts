@@ -191,11 +191,8 @@ function inLine(holder: Holder, line: LockChain): Partial<Succession> {
 }
 
 /** The other founders' lines that the device has to reckon with. */
-function linesBeside(
-  { keyring, writers, device, adminRoots }: Holder,
-  own: LockChain,
-  lines: readonly LockChain[],
-): LockChain[] {
+function linesBeside(holder: Holder, own: LockChain, lines: readonly LockChain[]): LockChain[] {
+  const { keyring, writers, device, adminRoots } = holder;
   const passed = new Set([
     ...keyring.declined,
     ...keyring.rooms.map(({ secret }) => rootIn(bytesIn(secret))),
@@ -204,6 +201,7 @@ function linesBeside(
   return lines.filter(line => {
     const first = firstOf(line);
     if (line === own || passed.has(rootOf(first))) return false;
+    if (isOwnFirstLock(holder, first, own)) return true;
     const isVouched = first.signer === device || adminRoots?.has(rootOf(first)) === true;
     if (!isVouched && writers?.has(first.signer) === false) return false;
     // Each lock holds the keys before it, so one with fewer is from a time that we have left.
@@ -223,6 +221,14 @@ function linesBeside(
   });
 }
 
+/**
+ * Whether the device signed `first` without ever having had a lock's key. Such a lock holds none of the keys
+ * of the founder's line, so `latestFirst` cannot show that it is the later one (LOCK15).
+ */
+function isOwnFirstLock({ device, keyring }: Holder, first: Lock, [founders]: LockChain): boolean {
+  return keyring.key === undefined && first.signer === device && founders?.signer !== device;
+}
+
 function amongOthers(holder: Holder, own: LockChain, lines: readonly LockChain[]): Partial<Succession> {
   const { device } = holder;
   const [ours] = own;
@@ -235,7 +241,8 @@ function amongOthers(holder: Holder, own: LockChain, lines: readonly LockChain[]
     if (elsewhere !== undefined)
       found = { elsewhere, ...(isFoundersNext && { leftOut: elsewhere }), ...found };
     else if (!isTrusted) found = { offer: { line, locks }, ...found };
-    else if (ours === undefined || latestFirst(first, ours) < 0) return { follow: { line, locks } };
+    else if (ours === undefined || isOwnFirstLock(holder, first, own) || latestFirst(first, ours) < 0)
+      return { follow: { line, locks } };
   }
   return found;
 }

@@ -158,7 +158,7 @@ test('the folder of an always-on replica opens, and hands everything to a guest;
   }
 });
 
-for (const commit of ['a15199c', 'c81ba9bf', 'c55d35de'])
+for (const commit of ['a15199c', 'c81ba9bf', 'c55d35de', 'a7ae960a'])
   test(`a tab of ${commit} and one of today’s write to each other, and both know that the other has it`, async ({
     browser,
     startServer,

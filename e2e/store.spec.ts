@@ -145,7 +145,7 @@ test('a second tab reads after a token, waits for a lock, and decides once the f
   expect(await listOf(await library.openSpace(context, { link, store: true }))).toEqual({ page: 2 });
 });
 
-for (const commit of ['5d9ce444', 'c81ba9bf', 'c55d35de'])
+for (const commit of ['5d9ce444', 'c81ba9bf', 'c55d35de', 'a7ae960a'])
   test(`a tab of ${commit} decides transactions, follows them as a voter, and still books`, async ({
     browser,
   }) => {

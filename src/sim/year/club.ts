@@ -15,9 +15,15 @@ import { pairedDevice } from './newcomers.ts';
 import { eventually } from './violation.ts';
 import { Rights } from './rights.ts';
 import { Erasures } from './erasures.ts';
+import { goodLine, type Line } from './device.ts';
 
 const people = 'Ana Bo Cy Dev Eli Fay Gus Hal Ida Jo Kim Lou'.split(' ');
 const dayMs = 24 * 3_600_000;
+
+const slowLineOf = (choice: number): Line => ({
+  delayMs: 200 + 400 * (choice % 5),
+  uploadBytesMax: choice % 3 === 0 ? Infinity : 1000 + 6 * choice,
+});
 
 interface Backup {
   readonly link: string;
@@ -295,6 +301,20 @@ export class Club {
         if (admins.length > 1) this.#handOver(founder);
         return;
       }
+      case 'slowLine':
+        announce(`${name} is on a slow line`);
+        member.line = slowLineOf(choice);
+        return member.visit();
+      case 'slowLink': {
+        const { founder } = this;
+        if (!(await this.#isCurrent(founder))) return;
+        announce(`${founder.name} makes a new link on a slow line, and the recovery code is tried`);
+        return this.#rights.codeOutlasts(founder, async () => {
+          founder.line = slowLineOf(choice);
+          await this.#lock(undefined, 1, () => void founder.mailbox.sync());
+          await this.#world.sleep(30 * founder.line.delayMs);
+        });
+      }
       case 'hostDown':
         host.isDown = !host.isDown;
         announce(`mailboxes are ${host.isDown ? 'down' : 'back'}`);
@@ -382,7 +402,10 @@ export class Club {
     const { host } = this.#world;
     for (const member of this.#members) await member.runtime.stop();
     await this.#world.sleep(days * dayMs);
-    for (const member of this.#members) member.disk.isFull = false;
+    for (const member of this.#members) {
+      member.disk.isFull = false;
+      member.line = goodLine;
+    }
     host.isDown = false;
     await host.mailboxes.sweep();
   }
@@ -407,7 +430,8 @@ export class Club {
     return link;
   }
 
-  async #lock(removed: Member | undefined, choice: number): Promise<void> {
+  /** `meanwhile`: called between signing and the change of key. */
+  async #lock(removed: Member | undefined, choice: number, meanwhile?: () => void): Promise<void> {
     const { founder } = this;
     founder.disk.isFull = false;
     await founder.visit();
@@ -421,6 +445,7 @@ export class Club {
     this.#checkers.unseenGuests(founder, listed);
     const stay = listed.filter(deviceId => deviceId !== removed?.runtime.replica.deviceId);
     if (!(await locks.lock({ stay, name: founder.name })).ok) return;
+    meanwhile?.();
     if (link !== '') this.#endedLinks.push(link);
     await within(this.#world.system, 60_000, driver, () => !locks.state.isMoving);
     if (choice % 2 === 0) await this.#share(founder, this.#endedLinks.length - 1);

@@ -22,8 +22,14 @@ import { VirtualDisk } from './disk.ts';
 import { VirtualFileStore } from './file-store.ts';
 import { sealing } from './sealing.ts';
 
-/** Each way. */
-const requestMs = 20;
+/** A device's connection to the mailbox host. */
+export interface Line {
+  /** Each way. */
+  readonly delayMs: number;
+  /** Larger uploads break off. */
+  readonly uploadBytesMax: number;
+}
+export const goodLine: Line = { delayMs: 20, uploadBytesMax: Infinity };
 
 const unsupported = (): never => {
   throw new Error('a virtual world has no sockets');
@@ -48,6 +54,7 @@ export class VirtualDevice {
   isProbe = false;
   /** As the app does. */
   startsFromCheckpoint = false;
+  line = goodLine;
   device: Device;
   #link: SpaceLink;
   protected readonly world: VirtualWorld;
@@ -201,12 +208,15 @@ export class VirtualDevice {
           ? Promise.resolve(concatBytes(key, bytes))
           : equalBytes(key, bytes.subarray(0, key.length))
             ? Promise.resolve(bytes.slice(key.length))
-            : Promise.reject(new Error('wrong key')),
+            : Promise.reject(new DOMException('wrong key', 'OperationError')),
       request: async (_server, request, signal) => {
         if (signal.aborted || (this.isProbe && request.type === 'put'))
           return { type: 'refused', reason: 'unreachable' };
-        await world.sleep(requestMs);
-        return host.request(request, this.name).finally(() => world.sleep(requestMs));
+        const { delayMs, uploadBytesMax } = this.line;
+        await world.sleep(delayMs);
+        if (request.type === 'put' && request.bytes.length > uploadBytesMax)
+          return { type: 'refused', reason: 'unreachable' };
+        return host.request(request, this.name).finally(() => world.sleep(delayMs));
       },
       notes: {
         read: () => Promise.resolve(this.disk.mailboxNotes),

@@ -45,7 +45,7 @@ export const pairOf = (a: string, b: string): string => [a, b].sort().join('+');
 export const pairs = features.flatMap((a, at) => features.slice(at + 1).map(b => pairOf(a, b)));
 
 export interface Step {
-  readonly kind: keyof typeof always | keyof typeof erasing | Feature;
+  readonly kind: keyof typeof always | keyof typeof erasing | 'slowLine' | 'slowLink' | Feature;
   /** Picks a member, modulo their number. */
   readonly who: number;
   /** For `away`, days. */
@@ -59,6 +59,7 @@ interface YearSettings {
   readonly compacts: boolean;
   readonly erases: boolean;
   readonly hasGuests?: boolean;
+  readonly hasSlowLines?: boolean;
   readonly diskStallMs: number;
   /** How long an admin who erases takes to read the log. An old space takes seconds. */
   readonly loadMs: number;
@@ -72,6 +73,7 @@ export function settingsOf(seed: string): YearSettings {
     compacts: choose('compacts', false, true),
     erases: choose('erases', false, true),
     hasGuests: choose('hasGuests', false, true),
+    hasSlowLines: choose('hasSlowLines', false, true),
     diskStallMs: choose('diskStallMs', 10, 40, 150),
     loadMs: choose('loadMs', 20, 1000, 1500, 3000),
   };
@@ -112,5 +114,24 @@ export function planYear(seed: string, settings = settingsOf(seed)): YearPlan {
   const stretched = steps.map(step =>
     step.kind === 'away' ? { ...step, choice: Math.ceil((365 * step.choice) / days) } : step,
   );
-  return { ...settings, seed, peopleMax, togetherMax: 1 + random.below(4), steps: stretched };
+  const trip = settings.hasSlowLines === true ? tripOf(seed, kinds) : [];
+  return { ...settings, seed, peopleMax, togetherMax: 1 + random.below(4), steps: [...stretched, ...trip] };
+}
+
+/** The year ends with a trip: three members do some of the same `kinds` of steps on a slow line. */
+function tripOf(seed: string, kinds: readonly Step['kind'][]): Step[] {
+  const random = new SeededRandom(seed).split('trip');
+  const stepOf = (kind: Step['kind'], who: number): Step => ({
+    kind,
+    who,
+    choice: random.below(1000),
+    pauseMs: random.below(5000),
+  });
+  const active = kinds.filter(kind => kind !== 'away' && kind !== 'leave');
+  const visits = Array.from({ length: 3 }, () => random.below(27_720)).flatMap(who => [
+    stepOf('slowLine', who),
+    stepOf(pick(random, active), who),
+    stepOf(pick(random, active), who),
+  ]);
+  return [{ ...stepOf('away', 0), choice: 1 }, stepOf('slowLink', 0), ...visits];
 }

@@ -3,10 +3,11 @@ import { equalBytes } from '../../base/bytes.ts';
 import { invitationOf } from '../../space/link.ts';
 import { codeBytes, recoveryCodeOf, type RecoveryCode } from '../../space/recovery/code.ts';
 import { must } from '../checker.ts';
-import { ciphers } from './device.ts';
-import { Member } from './member.ts';
+import { ciphers, VirtualDevice } from './device.ts';
+import { Member, wordsOf } from './member.ts';
 import { claim, linkBy } from './newcomers.ts';
 import type { VirtualWorld } from './world.ts';
+import { MailboxService } from '../../space/services/mailbox.ts';
 
 const isAdmin = async ({ runtime }: Member): Promise<boolean> => (await runtime.locks.load()).admins.isOwn;
 
@@ -32,13 +33,42 @@ export class Rights {
     return code;
   }
 
-  /** If the member is shown that its code brings the space back from the mailbox, returns the recovered device. */
-  async recover(member: Member): Promise<Member | undefined> {
+  /** The member's code, if it is shown that the code brings the space back from the mailbox. */
+  async #workingCode(member: Member): Promise<RecoveryCode | undefined> {
     const code = this.#codes.get(member) ?? (await this.printCode(member));
     await member.mailbox.sync();
     await member.mailbox.sync();
-    if (member.runtime.locks.loaded?.places.reachOf(code.key) !== 'server' || !member.promises.canClose)
-      return undefined;
+    const isOnServer = member.runtime.locks.loaded?.places.reachOf(code.key) === 'server';
+    return isOnServer && member.promises.canClose ? code : undefined;
+  }
+
+  /** A code that worked before `change` still brings those words back if the device is lost just after it (MAIL20). */
+  async codeOutlasts(member: Member, change: () => Promise<void>): Promise<void> {
+    const code = await this.#workingCode(member);
+    const words = wordsOf(member);
+    await change();
+    if (code === undefined || !member.mailbox.status.isOn) return;
+    await member.crash();
+    this.#count('slowRecoveryChecks');
+    const probe = Object.assign(
+      new VirtualDevice(this.#world, 'Probe', await linkBy(this.#world, code, member)),
+      { isProbe: true },
+    );
+    const mailbox = new MailboxService(await probe.open(), { isUnattended: true });
+    if ((await mailbox.sync()).failure === 'locked') await mailbox.salvage();
+    await probe.runtime.stop();
+    const lost = words.filter(word => !wordsOf(probe).includes(word));
+    must(
+      lost.length === 0,
+      'a code outlasts a new link',
+      () => `that of ${member.name} does not find ${lost.join()}`,
+    );
+  }
+
+  /** Returns the recovered device, if the member's code is said to work. */
+  async recover(member: Member): Promise<Member | undefined> {
+    const code = await this.#workingCode(member);
+    if (code === undefined) return undefined;
     const wasAdmin = await isAdmin(member);
     await member.crash();
     this.#count('recoveryChecks');

@@ -51,6 +51,7 @@ export const yearScenario: AsyncScenario = {
       'conflictChecks',
       'pairChecks',
       'recoveryChecks',
+      'slowRecoveryChecks',
       'rivalChecks',
       'erasureChecks',
       'compactions',

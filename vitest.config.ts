@@ -59,7 +59,7 @@ const inNode = {
   testTimeout: process.env.PEERLOOM_FULL_RUN === undefined ? 300_000 : 1_200_000,
   hookTimeout: 300_000,
   execArgv: [LARGE_NURSERY],
-  setupFiles: ['scripts/equal-bytes.mjs'],
+  setupFiles: ['scripts/equal-bytes.mjs', 'scripts/test/job-failures.ts'],
   // Some files wait more than they compute.
   maxWorkers: availableParallelism() + 1,
   sequence: { groupOrder: 0 },
@@ -219,6 +219,7 @@ export default defineConfig({
           tags,
           sequence: { groupOrder: 1 },
           include: IN_BROWSER,
+          setupFiles: ['scripts/test/job-failures.ts'],
           // How long is waited for what must come: the same for all, and long, since machines are busy at times.
           testTimeout: 300_000,
           expect: { poll: { timeout: 60_000 } },

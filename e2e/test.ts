@@ -1,5 +1,5 @@
 /** Playwright's `test`, with fixtures that start the server and clean up after each test. */
-import { test as base } from '@playwright/test';
+import { test as base, type BrowserContext } from '@playwright/test';
 import { AppServer } from './server.ts';
 import { whyMissing, type Program } from '../scripts/programs.mjs';
 
@@ -15,6 +15,14 @@ interface Fixtures {
   /** The server of a plain `npm start`, which offers mailboxes. */
   plainServer: AppServer;
   closeContexts: undefined;
+  noJobFailures: undefined;
+}
+
+const jobFailures: string[] = [];
+
+/** Takes what a page or a process has logged. A bug in a background job fails the running test. */
+export function checkLog(text: string): void {
+  if (text.includes('Peerloom met an unexpected error')) jobFailures.push(text);
 }
 
 export const test = base.extend<Fixtures>({
@@ -39,6 +47,17 @@ export const test = base.extend<Fixtures>({
     async ({ browser }, use) => {
       await use(undefined);
       await Promise.all(browser.contexts().map(context => context.close()));
+    },
+    { auto: true },
+  ],
+  noJobFailures: [
+    async ({ browser }, use) => {
+      const watch = (context: BrowserContext): void =>
+        void context.on('console', message => checkLog(message.text()));
+      browser.on('context', watch);
+      await use(undefined);
+      browser.off('context', watch);
+      base.expect(jobFailures.splice(0)).toEqual([]);
     },
     { auto: true },
   ],

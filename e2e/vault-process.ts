@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect } from './test.ts';
+import { checkLog, expect } from './test.ts';
 
 export class PeerProcess {
   /** Standard output and standard error. */
@@ -23,6 +23,7 @@ export class PeerProcess {
     ]);
     for (const stream of [this.#leash.stdout, this.#leash.stderr])
       stream.setEncoding('utf8').on('data', (text: string) => (this.said += text));
+    this.#leash.stderr.on('data', checkLog);
     this.exit = once(this.#leash, 'close').then(([code]) => {
       rmSync(this.#snapshots, { recursive: true, force: true });
       return code as number | null;

@@ -124,7 +124,7 @@ async function inVitest(projects, minutes, options) {
 let listing;
 const allEndToEnd = () => (listing ??= listEndToEnd());
 
-/** With `CI` set, failed tests run once more, one at a time, and the second result counts. */
+/** With `CI` set and without `--strict`, failed tests run once more, one at a time, and the second result counts. */
 async function endToEnd(isOfPart, args, minutes, options) {
   const all = await allEndToEnd();
   const ofTiers = all.filter(({ tier }) => options.tiers.includes(tier));
@@ -136,7 +136,7 @@ async function endToEnd(isOfPart, args, minutes, options) {
     throw new Error('There is no build to test.');
   const first = await playwright(chosen, args, limitOf(minutes, options));
   const failed = first.filter(({ state, file }) => state === 'failed' && file !== undefined);
-  if (process.env.CI === undefined || failed.length === 0) return [...first, ...others];
+  if (process.env.CI === undefined || options.strict || failed.length === 0) return [...first, ...others];
   say(`\nAgain, one at a time: ${failed.length}`);
   const again = await playwright(failed, [...args, '--workers=1'], limitOf(8, options));
   const passed = new Set(again.filter(({ state }) => state === 'passed').map(({ name }) => name));

@@ -4,7 +4,7 @@
  * chunk again (src/ui/import-chunk.ts).
  */
 import type { LazyAdapters } from '../space/runtime/platform.ts';
-import { retry } from '../space/runtime/retry.ts';
+import { Jobs } from '../space/runtime/jobs.ts';
 import { webSystem } from '../space/web/system.ts';
 import { afterFirstPicture } from '../ui/after-frame.ts';
 
@@ -118,7 +118,8 @@ const arrivals = new Map<ChunkName, Promise<unknown>>();
 
 /** Requests a chunk, with backoff, until it has loaded. For code that has no next use to retry at. */
 export function whenLoaded<Name extends ChunkName>(chunk: Name): ReturnType<(typeof load)[Name]> {
-  const arrival = arrivals.get(chunk) ?? retry<unknown>(load[chunk], webSystem);
+  const arrival =
+    arrivals.get(chunk) ?? new Jobs(webSystem).retry<unknown>(`loading ${chunk}`, () => load[chunk]());
   arrivals.set(chunk, arrival);
   return arrival as ReturnType<(typeof load)[Name]>;
 }

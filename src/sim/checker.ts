@@ -71,7 +71,7 @@ export function violationOf(play: () => void): Violation | undefined {
     // An assertion of the cores, or an error nobody expected: nothing may throw, whatever comes.
     if (!(error instanceof Error)) return new Violation('nothing throws', String(error));
     const violation = new Violation('nothing throws', `${error.name}: ${error.message}`);
-    violation.stack = error.stack ?? '';
+    violation.stack = (error.cause instanceof Error ? error.cause : error).stack ?? '';
     return violation;
   }
 }

@@ -2,6 +2,10 @@ import type { ReplicaDriver } from '../replica/replica-driver.ts';
 
 export type Watched = Pick<ReplicaDriver, 'subscribe' | 'isClosed'>;
 
+interface Timers {
+  readonly after: (ms: number, run: () => void) => () => void;
+}
+
 /**
  * Waits until `condition` holds, which is checked now and after every step of the replica. Resolves
  * to false if the driver closes or `signal` aborts first. The driver is a core, so it has no promises.
@@ -23,7 +27,7 @@ export function until(driver: Watched, condition: () => boolean, signal?: AbortS
 
 /** Like `until`, but resolves to false after `ms` on the platform's clock. */
 export async function within(
-  { after }: { readonly after: (ms: number, run: () => void) => () => void },
+  { after }: Timers,
   ms: number,
   driver: Watched,
   condition: () => boolean,
@@ -31,4 +35,12 @@ export async function within(
   const expired = new AbortController();
   const cancel = after(ms, () => expired.abort());
   return until(driver, condition, expired.signal).finally(cancel);
+}
+
+/** Waits for `work`, which continues in any case. Resolves to false if `ms` pass first. */
+export function endsWithin({ after }: Timers, ms: number, work: Promise<unknown>): Promise<boolean> {
+  return new Promise((resolve, reject) => {
+    const cancel = after(ms, () => resolve(false));
+    work.finally(cancel).then(() => resolve(true), reject);
+  });
 }

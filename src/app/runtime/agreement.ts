@@ -121,7 +121,7 @@ export class JoinedGroup {
       this.client?.peekRange(personAndReleaseKeys, 1).length === 1
     )
       // If the chunk does not load, devices are shown without persons; the next change retries.
-      this.loadPersons().catch(() => undefined);
+      void this.#runtime.jobs.attempt('loading persons', () => this.loadPersons());
   }
   /** Where nobody has said whose devices are whose, the founder may release what others have. */
   canRelease(device: DeviceId): boolean {

@@ -75,7 +75,7 @@ export class Upkeep {
       replica.status().peers.every(({ state, ahead }) => state !== 'connected' || ahead === 0);
     if ((!isQuiet && nowMs - this.#waitingSinceMs < patienceMs) || !this.#search()) return;
     this.#searchedLength = length;
-    this.#reviewLateEdits().catch(console.error);
+    void this.#session.runtime?.jobs.attempt('reviewing late edits', () => this.#reviewLateEdits());
     this.#waitingSinceMs = this.#lackedBefore = undefined;
   }
 
@@ -146,7 +146,8 @@ export class Upkeep {
       )
       .then(isChanged => {
         if (isChanged) this.#changed();
-        if (isChanged) this.#shareRights().catch(console.error);
+        if (isChanged)
+          void this.#session.runtime?.jobs.retry('sharing admin rights', () => this.#shareRights());
       });
   }
   /** An admin's own devices are admins. */

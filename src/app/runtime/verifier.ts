@@ -3,6 +3,7 @@ import type { VerifierSetup } from '../../replica/history/verifier.ts';
 import type { ToVerifier, VerifierPort } from '../../space/history/guest/verifier-port.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
 import workerUrl from './verifier.worker.ts?worker&url';
+import { TransientFailure } from '../../space/runtime/failures.ts';
 
 export function verifierInWorker(setup: VerifierSetup): VerifierPort {
   const worker = new Worker(scriptUrl(workerUrl), { type: 'module' });
@@ -10,7 +11,7 @@ export function verifierInWorker(setup: VerifierSetup): VerifierPort {
   let failure: Error | undefined;
   const close = (): void => {
     worker.terminate();
-    failure = new Error('the verifier has stopped');
+    failure = new TransientFailure('the verifier has stopped');
     for (const call of waiting.splice(0)) call.reject(failure);
   };
   const ask = <Answer>(message: ToVerifier): Promise<Answer> =>

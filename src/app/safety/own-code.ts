@@ -1,5 +1,5 @@
 /** Starts the work on this person's record in a browser that has one, and offers a recovery code in one that has none. */
-import { retry } from '../../space/runtime/retry.ts';
+import { Jobs } from '../../space/runtime/jobs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { firstPageIdOf } from '../../base/ids.ts';
@@ -23,7 +23,7 @@ export function watchOwnCode(session: SpaceSession, runtime: SpaceRuntime, besid
     // A task in Settings, or another tab, may make the record at any time.
     while (!hasRecord()) await new Promise(resolve => setTimeout(resolve, recordCheckMs));
     const start = async () => (await import('./person-watch.ts')).watchPerson(session, runtime, beside);
-    await retry(start, runtime.platform, runtime.stopped);
+    await new Jobs(runtime.platform, runtime.stopped).retry('loading the person’s record', start);
   };
   void watch();
   const check = async (): Promise<void> => {

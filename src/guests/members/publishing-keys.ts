@@ -14,6 +14,7 @@ import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { derive, keyBytes } from '../keys.ts';
 import { isWeakSealingKey } from '../../base/weak-keys.ts';
 import { entryOf } from './links.ts';
+import { ignoreExpected } from '../../space/runtime/failures.ts';
 
 /** In the catalogue, by device. Certificates are at the start of the log, which an old space should read only once. */
 const sealingKeysMap = 'sealingKeys';
@@ -75,7 +76,7 @@ export class PublishingKeys {
       .devices.flatMap(({ deviceId }) => (writers.has(deviceId) ? deviceId : []));
     const known = this.#catalogue.document.map(sealingKeysMap);
     if (devices.some(device => !known.has(device) && !this.#sought.has(device))) {
-      const ends = await readLogEnds(driver, replica, 1).catch(() => undefined);
+      const ends = await readLogEnds(driver, replica, 1).catch(ignoreExpected);
       if (driver.isClosed || driver.replica !== replica) return [];
       for (const device of devices) this.#sought.add(device);
       this.#catalogue.transact(() => {

@@ -17,7 +17,7 @@ import type { HostEvent } from '../../space/runtime/platform.ts';
 import type { Service } from '../../space/runtime/service.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { MailboxService } from '../../space/services/mailbox.ts';
-import { within } from '../../space/until.ts';
+import { endsWithin, within } from '../../space/until.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import type { Directory } from '../../workspace/model/people.ts';
 import { encodeFragment, keyBytes, viewTokenOf, type Tools } from '../keys.ts';
@@ -41,6 +41,8 @@ import { PublishingKeys } from './publishing-keys.ts';
 import { deleteSuperseded, hasRoom, markRemoved, readGuests, revisionOf, storeAnswer } from './records.ts';
 import { wishReconciler } from './sheet.ts';
 import { linkKeysOf, pageCopyOf, viewOf, type PageCopy, type Unfit } from './views.ts';
+import { RecurringJob } from '../../space/runtime/jobs.ts';
+import { TransientFailure } from '../../space/runtime/failures.ts';
 
 const roundEveryMs = 15_000;
 /** After a change, so that several are published at once. */
@@ -68,11 +70,6 @@ export interface GuestSources {
   readonly directory: () => Promise<Directory> | Directory;
 }
 
-/** The replica has closed, or may no longer write, while a round was waiting. */
-class Interrupted extends Error {
-  override readonly name = 'Interrupted';
-}
-
 export class GuestService implements Service {
   readonly #runtime: SpaceRuntime;
   readonly #sources: GuestSources;
@@ -84,19 +81,21 @@ export class GuestService implements Service {
   readonly #reconciled = new Set<DocumentId>();
   readonly #subscribers = new Set<() => void>();
   #loaded: { readonly tools: Tools; readonly keys: PublishingKeys } | undefined;
-  #dueMs = 0;
-  #running: Promise<void> = Promise.resolve();
-  #next: Promise<void> | undefined;
+  /** The rounds of the current replica. */
+  #job: RecurringJob;
+  /** A round is due once this device may write and has looked into the space's mailbox. */
+  #isWaiting = true;
 
   constructor(runtime: SpaceRuntime, sources: GuestSources) {
     this.#runtime = runtime;
     this.#sources = sources;
+    this.#job = this.#newJob();
     this.#catalogue = runtime.documents.valuesOf(catalogueIdOf(nobleCrypto, runtime.spaceId));
     this.#host = request => sources.mailbox.request(request);
     const decisionsId = decisionRecordIdOf(nobleCrypto, runtime.spaceId);
     runtime.documents.subscribe(id => {
       if (this.#reconciled.delete(id)) this.#outdate(id);
-      if (id === this.#catalogue.documentId) this.#dueIn(soonMs);
+      if (id === this.#catalogue.documentId) this.#job.runWithin(soonMs);
       if (id !== decisionsId) return;
       for (const { documentId } of this.links)
         if (this.#kindOf(documentId) === 'bookings') this.#outdate(documentId);
@@ -104,10 +103,7 @@ export class GuestService implements Service {
     // Erasing deletes the keys of the inboxes, so what waits there is taken in first.
     runtime.locks.catchUp = async () => {
       await sources.mailbox.catchUp();
-      if (this.links.length === 0) return;
-      await new Promise<void>(
-        resolve => void this.sync().then(runtime.platform.after(catchUpMs, resolve)).then(resolve),
-      );
+      if (this.links.length > 0) await endsWithin(runtime.platform, catchUpMs, this.sync());
     };
     runtime.use(this);
   }
@@ -200,20 +196,24 @@ export class GuestService implements Service {
 
   /** Runs a round after the one under way. Never rejects. */
   sync(): Promise<void> {
-    this.#next ??= this.#running.then(async () => {
-      this.#next = undefined;
-      this.#dueMs = Infinity;
-      await this.#round().catch((error: unknown) => console.warn('Guest links cannot be served:', error));
-      this.#dueIn(roundEveryMs);
-      this.#notify();
+    return this.#job.run();
+  }
+
+  #newJob(): RecurringJob {
+    const job = new RecurringJob(this.#runtime.jobs, 'serving guest links', async signal => {
+      this.#isWaiting = !this.#isReady;
+      if (this.#isWaiting) return;
+      await this.#round(signal).finally(() => this.#notify());
+      job.runWithin(roundEveryMs);
     });
-    this.#running = this.#next;
-    return this.#next;
+    return job;
+  }
+  get #isReady(): boolean {
+    return this.#mayWrite && this.#sources.mailbox.status.isFirstFetchDone;
   }
 
   tick(): void {
-    const isDue = this.#runtime.platform.clock.monotonicMs() >= this.#dueMs;
-    if (isDue && this.#mayWrite && this.#sources.mailbox.status.isFirstFetchDone) void this.sync();
+    if (this.#isWaiting && this.#isReady) void this.sync();
   }
   /** A page that is hidden may be about to close. */
   onHostEvent(event: HostEvent): void {
@@ -221,21 +221,19 @@ export class GuestService implements Service {
   }
   attach(): void {
     this.#reconciled.clear();
-    this.#dueIn(0);
+    this.#job = this.#newJob();
+    this.#isWaiting = true;
   }
 
   #outdate(documentId: DocumentId): void {
     for (const link of this.links)
       if (link.documentId === documentId && this.statusOf(link) === 'published')
         this.#statuses.set(link.id, 'publishing');
-    this.#dueIn(soonMs);
+    this.#job.runWithin(soonMs);
     this.#notify();
   }
   #notify(): void {
     for (const notify of this.#subscribers) notify();
-  }
-  #dueIn(ms: number): void {
-    this.#dueMs = Math.min(this.#dueMs, this.#runtime.platform.clock.monotonicMs() + ms);
   }
   get #wallMs(): number {
     return this.#runtime.platform.clock.wallMs();
@@ -261,7 +259,7 @@ export class GuestService implements Service {
     this.#transact(this.#catalogue.documentId, catalogue => deleteSecrets(catalogue, id));
   }
   #transact(documentId: DocumentId, edit: (document: Document) => void): void {
-    if (!this.#mayWrite) throw new Interrupted();
+    this.#checkWriter();
     this.#runtime.documents.valuesOf(documentId).transact(edit);
   }
 
@@ -279,17 +277,24 @@ export class GuestService implements Service {
 
   // ── One round ─────────────────────────────────────────────────────────────────────────────────────────────
 
-  async #round(): Promise<void> {
+  async #round(signal: AbortSignal): Promise<void> {
     for (const link of readGuestLinks(this.#catalogue.document))
       try {
-        if (!this.#mayWrite) return;
+        this.#checkWriter(signal);
         this.#reconcile(link.documentId);
-        if (this.#isLive(link)) this.#statuses.set(link.id, await this.#serve(link));
-        if (!this.#isLive(link)) await this.#retire(link);
+        if (this.#isLive(link)) this.#statuses.set(link.id, await this.#serve(link, signal));
+        if (!this.#isLive(link)) await this.#retire(link, signal);
       } catch (error) {
-        if (error instanceof HostFailure) this.#statuses.set(link.id, error.reason);
-        else if (!(error instanceof Interrupted)) throw error;
+        // The status shows it, and the other links are still served.
+        if (!(error instanceof HostFailure)) throw error;
+        if (!signal.aborted) this.#statuses.set(link.id, error.reason);
       }
+  }
+
+  /** Ends a round whose replica was replaced, or lost the right to write, while it waited. */
+  #checkWriter(signal?: AbortSignal): void {
+    signal?.throwIfAborted();
+    if (!this.#mayWrite) throw new TransientFailure('this device may not write now');
   }
 
   async #mailboxesOf({ id, secret }: GuestLink): Promise<LinkMailboxes> {
@@ -300,7 +305,7 @@ export class GuestService implements Service {
     return mailboxes;
   }
 
-  async #serve(link: GuestLink): Promise<LinkStatus> {
+  async #serve(link: GuestLink, signal: AbortSignal): Promise<LinkStatus> {
     const { keys } = await this.#load();
     const mailboxes = await this.#mailboxesOf(link);
     mailboxes.publishingKey ??= await keys.open(link.id);
@@ -310,16 +315,17 @@ export class GuestService implements Service {
     if (mailboxes.published === 'newer') return 'newer';
     if (mailboxes.published === 'ended') {
       await this.#sources.mailbox.catchUp();
+      signal.throwIfAborted();
       // This device has missed the end, and perhaps an erasure too. The inbox would bring erased answers back.
       if (this.#isLive(link)) this.#deleteSecrets(link);
       return 'publishing';
     }
-    await this.#takeIn(link, mailboxes);
-    return this.#publish(link, mailboxes);
+    await this.#takeIn(link, mailboxes, signal);
+    return this.#publish(link, mailboxes, signal);
   }
 
   /** GUEST8. */
-  async #publish(link: GuestLink, mailboxes: LinkMailboxes): Promise<LinkStatus> {
+  async #publish(link: GuestLink, mailboxes: LinkMailboxes, signal: AbortSignal): Promise<LinkStatus> {
     const { mailbox } = this.#sources;
     const { published, publishingKey } = mailboxes;
     const present = await this.#viewOf(link, mailboxes);
@@ -331,9 +337,10 @@ export class GuestService implements Service {
     if (!mailbox.status.isFetched) return mailbox.status.failure ?? 'unreachable';
     const { view, unfit } = await this.#viewOf(link, mailboxes);
     if (!(await this.#upload())) return mailbox.status.failure ?? 'publishing';
-    if (!this.#mayWrite || !this.#isLive(link)) throw new Interrupted();
+    this.#checkWriter(signal);
+    if (!this.#isLive(link)) return 'publishing';
     if (await mailboxes.publish(publishingKey, view)) return unfit ?? 'published';
-    this.#dueIn(soonMs);
+    this.#job.runWithin(soonMs);
     return 'publishing';
   }
 
@@ -375,7 +382,7 @@ export class GuestService implements Service {
     });
   }
 
-  async #takeIn({ id, documentId }: GuestLink, mailboxes: LinkMailboxes): Promise<void> {
+  async #takeIn({ id, documentId }: GuestLink, mailboxes: LinkMailboxes, signal: AbortSignal): Promise<void> {
     if (this.#kindOf(documentId) === undefined) return;
     const values = this.#runtime.documents.valuesOf(documentId);
     const isDue = ({ id: guest, answer }: SignedAnswer): boolean =>
@@ -386,6 +393,7 @@ export class GuestService implements Service {
     if (!mailboxes.answers.some(isDue)) return;
     // Another writer may have taken them in, removed them, or erased them.
     await this.#sources.mailbox.catchUp();
+    signal.throwIfAborted();
     if (!entryOf(this.#catalogue.document, id).has('secret')) return;
     // The earliest request for a place is decided first, so the times follow the inbox's order.
     let receivedMs = Math.max(this.#wallMs, readGuests(values.document).at(-1)?.receivedMs ?? 0);
@@ -395,11 +403,11 @@ export class GuestService implements Service {
   }
 
   /** GUEST11. The secret stays until the host has the ending, so that no answer is left behind. */
-  async #retire(link: GuestLink): Promise<void> {
+  async #retire(link: GuestLink, signal: AbortSignal): Promise<void> {
     if (link.endedMs === undefined) this.#editEntry(link, [['ended', this.#wallMs]]);
     // This device may have published just as an erasure deleted the secret.
     if (link.secret !== undefined || this.#mailboxes.has(link.id)) await sendEnding(this.#host, link);
-    if (link.secret !== undefined) await this.#takeIn(link, await this.#mailboxesOf(link));
+    if (link.secret !== undefined) await this.#takeIn(link, await this.#mailboxesOf(link), signal);
     this.#deleteSecrets(link);
     this.#mailboxes.delete(link.id);
   }

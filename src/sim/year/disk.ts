@@ -11,6 +11,7 @@ import { storeDisk } from '../../space/runtime/store-disk.ts';
 import { MemoryStore } from '../../storage/memory-store.ts';
 import type { CommitResult, PackReader, Store, StoreTransaction } from '../../storage/store.ts';
 import type { VirtualWorld } from './world.ts';
+import { TransientFailure } from '../../space/runtime/failures.ts';
 
 type Tables = MemoryStore['rows'];
 
@@ -73,7 +74,7 @@ export class VirtualDisk {
       updateKeyring: change =>
         this.#inKeyringOrder(() => {
           this.onWrite?.('before');
-          if (this.isKeyringFull || isClosed) throw new Error('ENOSPC');
+          if (this.isKeyringFull || isClosed) throw new TransientFailure('ENOSPC');
           this.keyring = change(this.keyring);
           this.onWrite?.('after');
           return this.keyring;

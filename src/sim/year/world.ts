@@ -29,6 +29,8 @@ export class VirtualWorld {
   /** Added to the wall clock alone, so that weeks can pass for open devices without running each timer. */
   skippedMs = 0;
   events = 0;
+  /** Bugs that background jobs have reported. The first ends the story. */
+  readonly errors: Error[] = [];
   readonly #timers = new EventHeap();
 
   constructor(seed: number | string) {
@@ -40,6 +42,7 @@ export class VirtualWorld {
         wallMs: () => Date.UTC(2030, 0) + this.skippedMs + Math.floor(this.nowMs),
       },
       randomBytes: length => Uint8Array.from({ length }, () => random.below(256)),
+      reportError: error => void this.errors.push(error),
       after: (ms, run) => {
         let isCancelled = false;
         this.#timers.push(this.nowMs + Math.max(1, ms), () => isCancelled || run());
@@ -64,13 +67,15 @@ export class VirtualWorld {
     const outcome = story().finally(() => settled.abort());
     outcome.catch(() => undefined);
     await Promise.resolve().then(microtasksDone);
-    while (!settled.signal.aborted) {
+    while (!settled.signal.aborted && this.errors.length === 0) {
       const event = this.#timers.pop();
       must(event !== undefined && ++this.events < eventsMax, 'every wait ends', () => 'the story is stuck');
       this.nowMs = event?.atMs ?? NaN;
       event?.run();
       await microtasksDone();
     }
+    const [error] = this.errors;
+    if (error !== undefined) throw error;
     return outcome;
   }
 }

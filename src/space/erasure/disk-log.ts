@@ -9,6 +9,7 @@ import { signaturesKeyOf } from '../../sync/packs/key.ts';
 import { encodePack } from '../../sync/packs/pack.ts';
 import { readPack } from '../history/stored-log.ts';
 import type { Platform } from '../runtime/platform.ts';
+import { TransientFailure } from '../runtime/failures.ts';
 
 export interface DiskLog {
   readonly stored: StoredSpace;
@@ -38,7 +39,8 @@ export async function readLog(
       if (skips?.(key) === true) skipped.push(key);
       else packs.set(key, await readPack(nobleCrypto, reader, directory, key));
     const still = new Set(await reader.packKeys());
-    if ([...packs.keys()].some(key => !still.has(key))) throw new Error('another tab has changed the packs');
+    if ([...packs.keys()].some(key => !still.has(key)))
+      throw new TransientFailure('another tab has changed the packs');
   }
   const loose = decodeStored({ crypto: nobleCrypto, keys }, stored.batches).batches;
   return { stored, packs, skipped, loose, all: [...packs.values(), loose].flat() };

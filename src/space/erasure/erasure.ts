@@ -13,9 +13,9 @@ import type { SpaceLocks } from '../locks/space-locks.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until, within } from '../until.ts';
 import type * as Mover from './move.ts';
+import { ignoreExpected } from '../runtime/failures.ts';
+import { backoffMs } from '../runtime/jobs.ts';
 
-/** After a failure, doubling. A move ends the links, so a full disk must not be tried too often. */
-const retryMs = { first: 2000, max: 60_000 };
 /** Of several admins whose requests are open, each gives those before it this long. It exceeds a mailbox's poll. */
 const turnMs = 20_000;
 /** After this long, `erase` returns `unfinished`. */
@@ -75,7 +75,7 @@ export class Erasure {
     const erasure = toHex(platform.randomBytes(16));
     const stored = await platform.disk
       .updateKeyring((keyring = emptyKeyring) => ({ ...keyring, erasure }))
-      .catch(() => undefined);
+      .catch(ignoreExpected);
     if (stored === undefined) return { ok: false, reason: 'not-kept' };
     this.#request = erasure;
     this.#failures = 0;
@@ -84,7 +84,8 @@ export class Erasure {
     const hasMoved = (): boolean => this.#reached > generation;
     const isStuck = (): boolean =>
       this.#failures > 0 || driver.failure !== undefined || runtime.mustReopen || this.#locks.isShutOut;
-    if (await this.#sign(erasure, name).catch(() => false))
+    const signed = await runtime.jobs.attempt('erasing history', () => this.#sign(erasure, name));
+    if (signed.ok && signed.value)
       await within(
         platform,
         patienceMs,
@@ -168,26 +169,25 @@ export class Erasure {
   }
 
   async #eraseAgain(request: string): Promise<void> {
-    const { platform, profile } = this.#runtime;
+    const { jobs, platform, profile } = this.#runtime;
     this.#state = { type: 'signing' };
-    try {
+    const isSettled = await jobs.attempt('erasing history', async () => {
       // Another tab may have made a later request, which covers this one.
       this.#request = (await platform.disk.readKeyring())?.erasure;
-      const isSettled =
+      return (
         this.#request !== request ||
-        ((await this.#refusal()) === undefined && (await this.#sign(request, profile.name)));
-      if (isSettled) this.#state = idle;
-      else this.#failed();
-    } catch {
-      this.#failed();
-    }
+        ((await this.#refusal()) === undefined && (await this.#sign(request, profile.name)))
+      );
+    });
+    if (isSettled.ok && isSettled.value) this.#state = idle;
+    else this.#failed();
   }
 
   /** For the runtime, between two replicas. After a failure the next one is behind too, and tries again. */
   async move(): Promise<void> {
-    const { driver, platform, replica } = this.#runtime;
+    const { driver, jobs, platform, replica } = this.#runtime;
     const generation = replica.gate?.generation ?? 0;
-    try {
+    const moved = await jobs.attempt('deleting erased history', async () => {
       const { move } = await this.#load();
       await until(driver, () => driver.isAtRest);
       const read = await move(this.#runtime, share => (this.progress = (1 + share) / 2));
@@ -198,10 +198,10 @@ export class Erasure {
       this.#moved = { replicaId: replica.replicaId, read };
       this.#reached = generation;
       this.#failures = 0;
-    } catch (error) {
-      console.warn('The erased history cannot be deleted yet:', error);
-      this.#failed();
-    }
+    });
+    if (moved.ok) return;
+    console.warn('The erased history cannot be deleted yet:', moved.error);
+    this.#failed();
   }
 
   /** The driver has a new replica, which has not started yet. */
@@ -216,8 +216,10 @@ export class Erasure {
     this.#mover?.carryLate(replica.erasurePort, late ?? []);
   }
 
+  /** Even a failed move replaces the replica and its jobs, so the backoff is counted here. */
   #failed(): void {
-    const delayMs = Math.min(retryMs.max, retryMs.first * 2 ** this.#failures++);
+    this.#failures++;
+    const delayMs = backoffMs(this.#failures);
     this.#state = { type: 'backing-off', untilMs: this.#runtime.platform.clock.monotonicMs() + delayMs };
   }
 }

@@ -33,6 +33,7 @@ import { type Digest, readDigest } from './digest.ts';
 import { isDamaged, keyOf, readLog, replacePacks, type DiskLog } from './disk-log.ts';
 import { changesIn } from './operations.ts';
 import { erasedFile, tidy } from './tidy.ts';
+import { TransientFailure } from '../runtime/failures.ts';
 
 /** It loads with this module. */
 export { repairStranded } from './stranded.ts';
@@ -155,7 +156,7 @@ export async function move(runtime: SpaceRuntime, progress: Progress): Promise<R
   assert(gate.generation === generationOf(writer), 'the disk has the locks that the replica follows');
   const { log, merged, stamps } = conversion;
   const hasBase = gate.bases.some(({ id }) => log.has(id));
-  if (!hasBase && !gate.owesBase) throw new Error('the disk has no base yet');
+  if (!hasBase && !gate.owesBase) throw new TransientFailure('the disk has no base yet');
 
   const bodies: Body[] = recordsOf(gate, counting);
   // The base's signer has signed a lock, so its record counts (PACK9).
@@ -212,11 +213,12 @@ export async function move(runtime: SpaceRuntime, progress: Progress): Promise<R
   }
 
   await deleteErasedFiles(runtime, merged);
-  if (driver.isClosed) throw new Error('the space is closed');
+  if (driver.isClosed) throw new TransientFailure('the space is closed');
   const result = await new Promise<CommitResult>(resolve =>
     driver.store(transactionOf(disk, gate, carrier), resolve),
   );
-  if (!result.ok) throw new Error(`the disk refuses the move: ${result.reason}`, { cause: result.cause });
+  if (!result.ok)
+    throw new TransientFailure(`the disk refuses the move: ${result.reason}`, { cause: result.cause });
   return new Set(disk.all.map(({ id }) => id));
 }
 
@@ -309,7 +311,8 @@ async function deleteErasedFiles({ platform, spaceId }: SpaceRuntime, documents:
     for (const id of ids) {
       const marked = await store.update(id, { type: 'deletion', deletion: { stamp: erasedFile, seenMs: 0 } });
       const expired = await store.update(id, { type: 'expire', seenMs: 0 });
-      if (!('record' in marked && 'record' in expired)) throw new Error('an erased file cannot be deleted');
+      if (!('record' in marked && 'record' in expired))
+        throw new TransientFailure('an erased file cannot be deleted');
     }
   } finally {
     await store.close();

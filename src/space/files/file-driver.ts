@@ -15,11 +15,14 @@ import { FileFailure } from './failure.ts';
 import { readFileList, type NamedFileList } from './file-list.ts';
 import { hasFiles } from './list-id.ts';
 import type { Running } from './running.ts';
+import type { Jobs } from '../runtime/jobs.ts';
 
 /** @internal */
 export interface FileHost {
   readonly driver: ReplicaDriver;
   readonly system: System;
+  /** Of the driver's current replica. */
+  readonly jobs: () => Jobs;
   readonly mesh: Pick<Transport, 'send' | 'dial' | 'subscribe'> & {
     routeOf(link: LinkId): string | undefined;
   };
@@ -42,7 +45,6 @@ export interface FileEngine {
   readonly openStore: () => Promise<FileStore<Blob>>;
 }
 
-const startEveryMs = 5000;
 /** After the last event, ticks go on at full rate for this long: new links and stand-ins take a moment. */
 const awakeMs = 6000;
 /** Then only retries and expiry are left, which are in no hurry. */
@@ -57,7 +59,6 @@ export class FileDriver {
   #starting: Promise<Running> | undefined;
   #list: NamedFileList | undefined;
   #writers = '';
-  #startedMs = -Infinity;
   #cancelTimer: (() => void) | undefined;
   #tickDueMs = Infinity;
   #wokenMs = -Infinity;
@@ -174,11 +175,8 @@ export class FileDriver {
     const writers = `${String(isReader)} ${removedDevices.join()}`;
     if (writers !== this.#writers) [this.#writers, this.#list, this.#isChanged] = [writers, undefined, true];
     if (this.running !== undefined) this.running.tick();
-    else if (hasFiles(this.host.list.document) && this.nowMs - this.#startedMs > startEveryMs) {
-      this.#startedMs = this.nowMs;
-      // Whoever asks for a file hears of the failure.
-      this.start().catch(() => undefined);
-    }
+    else if (hasFiles(this.host.list.document))
+      this.host.jobs().poll('opening the store of files', () => this.start());
     // A space without files has no timer.
     if (this.running?.node.isBusy === true) this.#tickIn(tickEveryMs);
     else if (hasFiles(this.host.list.document))

@@ -6,6 +6,7 @@ import { recordKinds, type Batch } from '../../sync/batch.ts';
 import { signaturesKeyOf } from '../../sync/packs/key.ts';
 import { until } from '../until.ts';
 import type { Context } from './context.ts';
+import { TransientFailure } from '../runtime/failures.ts';
 
 export const isRecordOf = ({ body }: Batch, kind: keyof typeof recordKinds): boolean =>
   body.type === 'record' && body.kind === recordKinds[kind];
@@ -42,7 +43,7 @@ export function hasFormerFounderCompacted({ runtime, state }: Context, records: 
 export async function compact(context: Context): Promise<void> {
   const { runtime, state } = context;
   const { driver, spaceId } = runtime;
-  if (!context.isOpen) throw new Error('the space is closed');
+  if (!context.isOpen) throw new TransientFailure('the space is closed');
   if (!isFounder(context, runtime.platform.device.deviceKey))
     throw new Error('only the device that founded a space can compact it');
   if (!state.isCompacted) {
@@ -56,7 +57,7 @@ export async function compact(context: Context): Promise<void> {
     await until(driver, () => state.isCompacted || driver.failure !== undefined || !context.isOpen);
   }
   if (!state.isCompacted)
-    throw new Error('the decision to compact is not stored yet', { cause: driver.failure?.cause });
+    throw new TransientFailure('the decision to compact is not stored yet', { cause: driver.failure?.cause });
   await dropSignatures(context).catch((error: unknown) => {
     // After a fork or a lock, the replica that replaces this one drops them.
     if (context.isOpen || driver.isClosed) throw error;

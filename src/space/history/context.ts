@@ -10,9 +10,8 @@ import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { PromisedHistory } from './guest/promised-history.ts';
 import type { StoredLog } from './stored-log.ts';
 import { joinChanges } from './join-changes.ts';
-
-/** After the disk has refused or failed. */
-const retryMs = 10_000;
+import { TransientFailure } from '../runtime/failures.ts';
+import type { Jobs } from '../runtime/jobs.ts';
 
 export interface SharedState extends Pick<
   History,
@@ -33,12 +32,13 @@ export interface SharedState extends Pick<
 export class Context {
   readonly state: SharedState;
   readonly runtime: SpaceRuntime;
-  /** By job: when it may run next. Infinite while it runs. */
-  readonly #dueMs = new Map<string, number>();
+  /** Those of the replica that has this log. */
+  readonly jobs: Jobs;
 
   constructor(state: SharedState, runtime: SpaceRuntime) {
     this.state = state;
     this.runtime = runtime;
+    this.jobs = runtime.jobs;
   }
 
   get nowMs(): number {
@@ -52,18 +52,16 @@ export class Context {
 
   /** Repeats `step` while it returns true, outside the replica's steps. Does nothing if the job is running. */
   run(job: string, step: () => Promise<boolean>, restMs = 0): void {
-    if (this.nowMs < (this.#dueMs.get(job) ?? -Infinity)) return;
-    this.#dueMs.set(job, Infinity);
-    queueMicrotask(() => void this.#repeat(job, step, restMs));
-  }
-  async #repeat(job: string, step: () => Promise<boolean>, restMs: number): Promise<void> {
-    try {
-      for (let hasMore = true; hasMore && this.isOpen;) hasMore = await step();
-      this.#dueMs.set(job, this.nowMs + restMs);
-    } catch (error) {
-      this.runtime.replica.refusals.add(`${job}: ${String(error)}`);
-      this.#dueMs.set(job, this.nowMs + retryMs);
-    }
+    const repeat = async (): Promise<void> => {
+      try {
+        for (let hasMore = true; hasMore && this.isOpen;) hasMore = await step();
+      } catch (error) {
+        // The network view lists these.
+        this.runtime.replica.refusals.add(`${job}: ${String(error)}`);
+        throw error;
+      }
+    };
+    this.jobs.poll(job, repeat, restMs);
   }
 
   /** Carries out what a job has done to the replica. */
@@ -99,10 +97,10 @@ export class Context {
   /** Rejects if the disk refuses, and then nothing has changed. */
   commit(transaction: Partial<StoreTransaction>): Promise<void> {
     return new Promise((resolve, reject) => {
-      if (!this.isOpen) throw new Error('the space is closed');
+      if (!this.isOpen) throw new TransientFailure('the space is closed');
       this.runtime.driver.store({ durability: 'strict', ...transaction }, result => {
         if (result.ok) resolve();
-        else reject(new Error(`the disk refuses: ${result.reason}`, { cause: result.cause }));
+        else reject(new TransientFailure(`the disk refuses: ${result.reason}`, { cause: result.cause }));
         this.flush();
       });
     });

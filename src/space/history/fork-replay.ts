@@ -8,6 +8,7 @@ import type { Batch } from '../../sync/batch.ts';
 import type { Branch } from '../../sync/branches.ts';
 import { span } from '../../sync/numbers.ts';
 import type { Context } from './context.ts';
+import { TransientFailure } from '../runtime/failures.ts';
 
 const ignore = (): void => undefined;
 
@@ -18,7 +19,8 @@ export async function replayPrefix(context: Context, count: number): Promise<Pre
   for (let next = 0; next < count;) {
     const places = log.slice(span(next, Math.min(count, next + 2 * unit)));
     const batches = await log.read(places);
-    if (!context.isOpen || batches.length < places.length) throw new Error('the history cannot be read');
+    if (!context.isOpen || batches.length < places.length)
+      throw new TransientFailure('the history cannot be read');
     for (const batch of batches) documents.apply(batch, ignore, ignore, port.log.readingOf(batch));
     next += places.length;
   }
@@ -35,7 +37,7 @@ export async function readPredecessors({ state: { port, log } }: Context, place:
   )
     for (let at = branch.places.countBelow(place) - 1; at >= 0; at--) {
       const [batch] = await log.read([branch.places.at(at) as number]);
-      if (batch === undefined) throw new Error('the history cannot be read');
+      if (batch === undefined) throw new TransientFailure('the history cannot be read');
       found.push(batch);
       if (batch.body.type === 'operations') return found;
     }

@@ -5,6 +5,7 @@
 import { blockKeyOf, isBlockKey, type BatchIndex } from '../../replica/history/batch-index.ts';
 import { span } from '../../sync/numbers.ts';
 import type { Context } from './context.ts';
+import { ignoreExpected } from '../runtime/failures.ts';
 
 /** The size of a block, in units. At least as many fingerprints stay in the checkpoint. */
 const blockUnits = 8;
@@ -55,7 +56,7 @@ export class IndexBlocks {
     }
     // If it stays missing, it is rebuilt at the next opening.
     if (log.lost.size === 0 && port.config.gate?.isBehind !== true)
-      await this.#context.commit({ packs: [this.#record(from, to)] }).catch(() => undefined);
+      await this.#context.commit({ packs: [this.#record(from, to)] }).catch(ignoreExpected);
   }
 
   get isStoreDue(): boolean {

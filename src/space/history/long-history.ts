@@ -39,6 +39,7 @@ import { countLacked, Scrubber } from './scrubber.ts';
 import { Sender } from './sender.ts';
 import { Signatures } from './signatures.ts';
 import { StoredLog } from './stored-log.ts';
+import { TransientFailure } from '../runtime/failures.ts';
 
 /** Work that nobody waits for begins this long after opening, and after the last pack has come. */
 const backgroundAfterMs = 1500;
@@ -303,10 +304,11 @@ export class LongHistory implements History {
 
   async readSome(places: readonly number[]): Promise<(Batch | undefined)[]> {
     const some = this.log.slice(places);
-    if (some.some(place => this.promised?.has(place))) throw new Error('the history is not verified yet');
+    if (some.some(place => this.promised?.has(place)))
+      throw new TransientFailure('the history is not verified yet');
     if (some.some(place => this.port.log.delivered.at(place) === undefined)) {
       await this.loadIndex();
-      if (this.#jobs?.context.isOpen === false) throw new Error('the replica is closed');
+      if (this.#jobs?.context.isOpen === false) throw new TransientFailure('the replica is closed');
     }
     return this.log.readEach(some);
   }
@@ -389,7 +391,7 @@ export class LongHistory implements History {
     if (places.length === 0) return false;
     try {
       await this.#recall(first);
-      if (log.delivered.heldFrom > first) throw new Error('a part of the history is lost');
+      if (log.delivered.heldFrom > first) throw new TransientFailure('a part of the history is lost');
       for (const place of places) log.delivered.putBack(await readPredecessors(context, place));
       const prefix = await replayPrefix(context, first);
       // Pending edits hold a fork back too, and the replay would have been in vain.

@@ -9,6 +9,7 @@ import { fillSignature, isSigned, signatureBytes, type Batch } from '../../sync/
 import { span } from '../../sync/numbers.ts';
 import { signaturesKeyOf, type Range } from '../../sync/packs/key.ts';
 import { decodePack } from '../../sync/packs/pack.ts';
+import { TransientFailure } from '../runtime/failures.ts';
 
 export type HistoryDisk = PackReader & Pick<Store, 'scrub'>;
 
@@ -162,7 +163,7 @@ export class StoredLog {
       // A fork has several records with one number.
       while (after?.replicaId === replicaId && after.sequence <= to) {
         const step = await this.disk.scrub(after, Math.min(places.length, to - after.sequence) + 2);
-        if (!step.ok) throw new Error(`the disk cannot be read: ${step.reason}`);
+        if (!step.ok) throw new TransientFailure(`the disk cannot be read: ${step.reason}`);
         this.#note(decodeStored(config, step.whole).batches, found);
         after = step.next;
       }

@@ -30,10 +30,13 @@ import {
 } from '../../sync/locks/records.ts';
 import type { Device, Platform } from '../runtime/platform.ts';
 import { bytesIn } from '../../sync/locks/keyring.ts';
+import type { Jobs } from '../runtime/jobs.ts';
 
 export interface AccessContext {
   readonly driver: ReplicaDriver;
   readonly platform: Platform;
+  /** Of the driver's current replica. */
+  readonly jobs: () => Jobs;
   readonly spaceId: SpaceId;
   readonly ciphers: Ciphers;
   readonly firstSecret: Uint8Array | undefined;

@@ -13,6 +13,7 @@ import { readLogEnds } from './log-ends.ts';
 import { tellOlderTabs } from './older-tabs.ts';
 import { keysOf, type SpaceCredentials } from './opening.ts';
 import { type AccessParts, termsFor } from './removal.ts';
+import { ignoreExpected } from '../runtime/failures.ts';
 
 /** What a lock takes over from a rival root. */
 export interface Merged {
@@ -37,7 +38,7 @@ export async function signLock(
   const { ciphers, driver, platform, spaceId } = admins.context;
   const [{ replica }, signer] = [driver, toHex(platform.device.deviceKey)];
   const isRefused = (): boolean => replica.status().keeping.type === 'not-kept';
-  const readEnds = () => readLogEnds(driver, replica, 1).catch(() => undefined);
+  const readEnds = () => readLogEnds(driver, replica, 1).catch(ignoreExpected);
   let ends = await readEnds();
   const allWriters = () => writersIn({ gate: replica.gate, delivered: ends?.() ?? [] });
   const listWriters = () => allWriters().filter(({ deviceKey }) => stay.includes(deviceOf(deviceKey)));

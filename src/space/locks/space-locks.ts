@@ -63,10 +63,13 @@ import { signLock, type Merged } from './sign-lock.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import { Statements } from './statements.ts';
 import { KnownTerms } from './terms.ts';
+import type { Jobs } from '../runtime/jobs.ts';
 
 export interface LocksHost {
   readonly driver: ReplicaDriver;
   readonly platform: Platform;
+  /** Of the driver's current replica. */
+  readonly jobs: () => Jobs;
   readonly enterOldRoom: EnterOldRoom;
   /** The device has a new key, the links have ended and every edit is stored. */
   readonly reopen: () => void;
@@ -78,7 +81,6 @@ export interface LocksHost {
 
 /** The signer's links stay for this long, so that the lock leaves on them. */
 const pushedWithinMs = 300;
-const retryMs = 2000;
 
 export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   readonly admins: Admins;
@@ -271,7 +273,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   answer(goesAlong: boolean): void {
     const offer = this.#next.offer ?? (goesAlong ? this.#declined : undefined);
     if (offer === undefined || (offer === this.#declined && !this.#canAccept(offer))) return;
-    if (goesAlong) void this.#follow(offer);
+    if (goesAlong) this.#startFollowing(offer);
     else this.#change(keyring => withDeclined(keyring, rootOf(firstOf(offer.line))));
     this.#decide();
   }
@@ -328,7 +330,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     const stored = await this.#host.platform.disk.readKeyring();
     if (stored === undefined || held !== this.#held || this.#isMoving || this.#isClosed) return;
     if (isReplaced(stored, this.#secret)) {
-      void this.#leave();
+      void this.#host.jobs().attempt('leaving an old key', () => this.#leave());
       return;
     }
     const { records, declined, ownSeed = stored.ownSeed } = this.#keyring;
@@ -469,7 +471,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
       !predatesErasure(driver.replica, next.offer) &&
       (next.offer.key !== undefined || this.isPaused);
     const way = next.follow ?? (trustsLinks === true && isTrusted ? next.offer : undefined);
-    if (way !== undefined) void this.#follow(way);
+    if (way !== undefined) this.#startFollowing(way);
     else {
       this.#keepRecords();
       if (withNews(this.#keyring, news) !== this.#keyring) this.#change(keyring => withNews(keyring, news));
@@ -513,12 +515,17 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     const secret = this.#secret;
     const isOurs = (keyring: Keyring) => keyring.key?.secret === secret;
     this.#keyring = change(this.#keyring);
-    this.#host.platform.disk
-      .updateKeyring((keyring = emptyKeyring) => (isOurs(keyring) ? change(keyring) : keyring))
-      .then(kept => (isOurs(kept) ? undefined : this.reread()))
-      .catch(() => undefined);
+    void this.#host.jobs().attempt('storing the keyring', async () => {
+      const stored = await this.#host.platform.disk.updateKeyring((keyring = emptyKeyring) =>
+        isOurs(keyring) ? change(keyring) : keyring,
+      );
+      if (!isOurs(stored)) await this.reread();
+    });
   }
 
+  #startFollowing(way: LockTransition): void {
+    void this.#host.jobs().attempt('following a lock', () => this.#follow(way));
+  }
   async #follow(way: LockTransition): Promise<void> {
     if (this.#isMoving) return;
     const { replica } = this.#host.driver;
@@ -544,10 +551,13 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   async #merge(way: LockTransition): Promise<void> {
     if (this.#isMerging) return;
     this.#isMerging = true;
-    const merged = await mergedWith(this.#host.platform.device, this.#holder, way);
-    if (merged !== undefined)
-      await this.lock({ stay: merged.stay.map(deviceOf), name: this.state.lock?.name ?? '' }, merged);
-    this.#isMerging = false;
+    try {
+      const merged = await mergedWith(this.#host.platform.device, this.#holder, way);
+      if (merged !== undefined)
+        await this.lock({ stay: merged.stay.map(deviceOf), name: this.state.lock?.name ?? '' }, merged);
+    } finally {
+      this.#isMerging = false;
+    }
   }
 
   /** From here on nothing leaves under the old key. What was typed is kept under it first (LOCK10). */
@@ -561,12 +571,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     if (this.#isOpen()) driver.leave();
     network.mesh.leave();
     if (replica.isRecovering) driver.step({ type: 'online', online: false });
-    while (
-      change &&
-      this.#isOpen() &&
-      (await disk.updateKeyring(change).catch(() => undefined)) === undefined
-    )
-      await this.#pause(retryMs);
+    if (change) await this.#host.jobs().retry('storing a new key', () => disk.updateKeyring(change));
     await until(driver, () => replica.status().keeping.type === 'kept');
     if (this.#isOpen()) reopen();
   }

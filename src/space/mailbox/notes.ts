@@ -4,6 +4,7 @@
  */
 import type { Summary } from '../../mailbox/listing.ts';
 import type { UploadKey } from '../../mailbox/ports.ts';
+import { ignoreExpected } from '../runtime/failures.ts';
 
 /** One text, which all tabs of the device share. */
 interface NotesStore {
@@ -51,7 +52,7 @@ export class MailboxNotes {
   }
 
   async summaries(name: string): Promise<[string, Summary][]> {
-    const notes = notesOf(await this.#adapter.notes.read().catch(() => undefined));
+    const notes = notesOf(await this.#adapter.notes.read().catch(ignoreExpected));
     return notes.name === name ? notes.parts : [];
   }
 
@@ -61,7 +62,7 @@ export class MailboxNotes {
     this.#kept = ids;
     await this.#adapter.notes
       .update(text => JSON.stringify({ ...notesOf(text), name, parts }))
-      .catch(() => undefined);
+      .catch(ignoreExpected);
   }
 
   /** If the disk refuses a new key, it serves this tab alone: a full disk must not stop uploads. */
@@ -73,7 +74,7 @@ export class MailboxNotes {
       const notes = notesOf(text);
       return JSON.stringify({ ...notes, keys: { [name]: made, ...notes.keys } });
     };
-    const { keys } = notesOf(await this.#adapter.notes.update(withKey).catch(() => undefined));
+    const { keys } = notesOf(await this.#adapter.notes.update(withKey).catch(ignoreExpected));
     const key = await this.#adapter.importUploadKey(keys[name] ?? made);
     this.#keys.set(name, key);
     return key;

@@ -6,6 +6,7 @@ import { feedBatches } from '../backup/take-backup.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
 import type { NotesAdapter } from './notes.ts';
+import { TransientFailure } from '../runtime/failures.ts';
 
 /** The platform's part of a mailbox. */
 export interface MailboxAdapter extends NotesAdapter, Pick<MailboxPorts, 'verify' | 'seal' | 'open'> {
@@ -47,12 +48,13 @@ export function portsOf(
       const history = await runtime.history();
       const taken = isOpen() ? await history.takePack(bytes) : undefined;
       await forksDelivered();
-      if (!isOpen()) throw new Error('the replica is closed');
+      if (!isOpen()) throw new TransientFailure('the replica is closed');
       return taken;
     },
     history: () => replica.history,
     wantsCheckpoint: () => runtime.wantsCheckpoint,
-    expectPacks: () => void runtime.platform.disk.loadHistory().catch(() => undefined),
+    expectPacks: () =>
+      void runtime.jobs.attempt('loading the code for history', () => runtime.platform.disk.loadHistory()),
     isServedByPeer: () => {
       const { verification, links, delivered } = replica;
       const isComing = verification.type === 'promised' && !verification.isStalled;

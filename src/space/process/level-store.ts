@@ -47,6 +47,7 @@ import type {
   StoreTransaction,
 } from '../../storage/store.ts';
 import { openPack } from '../../storage/pack-records.ts';
+import { TransientFailure } from '../runtime/failures.ts';
 
 type Database = ClassicLevel<Uint8Array, Uint8Array>;
 
@@ -232,7 +233,7 @@ export class LevelStore implements Store, PackReader {
   }
   #whileOpen<T>(read: (database: Database) => Promise<T>): Promise<T> {
     return this.#inTurn(async () => {
-      if (this.#closed) throw new Error('the store is closed');
+      if (this.#closed) throw new TransientFailure('the store is closed');
       return read(await this.opened());
     });
   }

@@ -28,6 +28,7 @@ import { sealBox, type Sealing } from './sealed-box.ts';
 
 /** In the catalogue: registrations by `code/device`, pointers by code, and the set of ended codes. */
 const [registrationsMap, pointersMap, endedSet] = ['recovery', 'recoveryPointers', 'recoveryEnded'];
+const renewing = 'renewing recovery codes';
 const renewEveryMs = 2000;
 /** A member leaves a missing pointer to the admins and to the code's own devices for this long. */
 const leftToAdminMs = 8000;
@@ -56,7 +57,6 @@ export class Codes {
     registrations: [],
   };
   #renewing: Promise<void> | undefined;
-  #renewedMs = -Infinity;
 
   constructor(context: AccessContext, locks: Owner) {
     this.#context = context;
@@ -277,17 +277,14 @@ export class Codes {
   }
 
   tick(): void {
-    const nowMs = this.#context.platform.clock.monotonicMs();
-    if (nowMs - this.#renewedMs < renewEveryMs || !this.#locks.admins.catalogue.root.has(registrationsMap))
-      return;
-    this.#renewedMs = nowMs;
-    void this.#renew();
+    if (this.#locks.admins.catalogue.root.has(registrationsMap))
+      this.#context.jobs().poll(renewing, () => this.#renew(), renewEveryMs);
   }
 
-  /** Writes the anchors, pointers and grants that are due. Never rejects. */
+  /** Writes the anchors, pointers and grants that are due. Never rejects: after a failure, a tick tries again. */
   async renew(): Promise<void> {
-    await this.#renewing;
-    await this.#renew();
+    await Promise.allSettled([this.#renewing]);
+    await this.#context.jobs().attempt(renewing, () => this.#renew());
   }
 
   get #under(): string {
@@ -307,11 +304,9 @@ export class Codes {
     );
   }
 
-  /** If it fails, the next tick tries again. */
   #renew(): Promise<void> {
-    return (this.#renewing ??= this.#writePointers()
-      .catch(() => undefined)
-      .finally(() => (this.#renewing = undefined)));
+    this.#renewing ??= this.#writePointers().finally(() => (this.#renewing = undefined));
+    return this.#renewing;
   }
   async #writePointers(): Promise<void> {
     const { driver } = this.#context;

@@ -108,7 +108,6 @@ export class PersonService implements Service {
   readonly #person: Person;
   readonly #taken = new Set<Value>();
   #inputs: readonly unknown[] = [];
-  #checkedMs = 0;
   #running: Promise<unknown> = Promise.resolve();
 
   constructor(runtime: SpaceRuntime, person: Person) {
@@ -118,10 +117,11 @@ export class PersonService implements Service {
   }
 
   tick(): void {
-    const { platform, locks, replica } = this.#runtime;
-    const nowMs = platform.clock.monotonicMs();
-    if (nowMs - this.#checkedMs < checkEveryMs) return;
-    this.#checkedMs = nowMs;
+    this.#runtime.jobs.poll('applying the person’s record', () => this.#applyIfChanged(), checkEveryMs);
+  }
+
+  async #applyIfChanged(): Promise<void> {
+    const { locks, replica } = this.#runtime;
     const copies = locks.loaded?.admins.catalogue.map(copiesMap);
     const digests = copies?.keys().map(key => fieldsOf(copies.get(key))[0]);
     const inputs = [
@@ -133,13 +133,13 @@ export class PersonService implements Service {
       isBlank(this.#runtime),
     ];
     if (inputs.every((input, at) => input === this.#inputs[at])) return;
+    await this.apply();
     this.#inputs = inputs;
-    this.apply().catch(() => (this.#inputs = []));
   }
 
   apply(): Promise<void> {
     const applied = this.#running.then(() => this.#apply());
-    this.#running = applied.catch(() => undefined);
+    this.#running = Promise.allSettled([applied]);
     return applied;
   }
 

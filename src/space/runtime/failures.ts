@@ -1,4 +1,5 @@
 import type { NotKept } from '../../replica/status.ts';
+import { errorMessage } from '../../base/errors.ts';
 
 const causes: Readonly<Record<NotKept, string>> = {
   full: 'the disk is full',
@@ -32,4 +33,42 @@ export class DeliveryFailure extends Error {
     super(obstacles[reason]);
     this.reason = reason;
   }
+}
+
+/** Work could not be done for a reason outside the code: the disk, the network, another tab, or closing. */
+export class TransientFailure extends Error {
+  override readonly name = 'TransientFailure';
+}
+
+/** A background job has met a bug, which is the `cause`. */
+export class JobFailure extends Error {
+  override readonly name = 'JobFailure';
+  constructor(job: string, cause: unknown) {
+    super(`Peerloom met an unexpected error while ${job}: ${errorMessage(cause)}`, { cause });
+  }
+}
+
+/** By name, since their classes are in adapters, in lazy chunks or in a bundler. */
+const expectedNames = ['TransientFailure', 'SpaceClosed', 'KeyringUnreadable', 'ChunkLoadError'];
+/** These wrap whatever was thrown, so their cause decides. */
+const wrapperNames = ['UnreadableLog', 'FileFailure', 'OpenFailure'];
+/** The web's exceptions for a wrong call. The others come from IndexedDB, Web Locks, WebCrypto or an abort. */
+const misuseNames = ['DataCloneError', 'DataError', 'InvalidAccessError', 'ReadOnlyError', 'SyntaxError'];
+/** The operating system's and LevelDB's. Node's own `ERR_…` are wrong calls. */
+const ioCode = /^(E[A-Z]+|LEVEL_\w+)$/;
+/** Browsers reject an `import()` that the network has failed with a plain TypeError. */
+const importFailure = /dynamically imported module|importing a module script|unable to preload/i;
+
+/** Whether `error` is failed I/O or a cancellation. Everything else counts as a bug. */
+export function isExpected(error: unknown): boolean {
+  if (!(error instanceof Error)) return false;
+  if (error instanceof DOMException) return !misuseNames.includes(error.name);
+  if (wrapperNames.includes(error.name)) return error.cause === undefined || isExpected(error.cause);
+  if ('code' in error && ioCode.test(String(error.code))) return true;
+  return expectedNames.includes(error.name) || importFailure.test(error.message);
+}
+
+/** For `catch`, where the caller can do without the result. A bug is thrown on. */
+export function ignoreExpected(error: unknown): undefined {
+  if (!isExpected(error)) throw error;
 }

@@ -11,6 +11,7 @@ import type { HistoryEngine } from '../history/open.ts';
 import type { SpaceCredentials } from '../locks/opening.ts';
 import type { InitialState, LocksChunk, OpenedPlatform, Platform } from './platform.ts';
 import type { RuntimeOptions } from './space-runtime.ts';
+import { ignoreExpected, isExpected, JobFailure } from './failures.ts';
 
 export type Config = Omit<ReplicaConfig, 'replicaId' | 'incarnation'>;
 
@@ -40,7 +41,10 @@ export async function openStored(
   const isRepaired = await chunk
     ?.loadMover()
     .then(({ repairStranded }) => repairStranded(platform, config.keys, generation, checkpoint))
-    .catch((error: unknown) => console.warn('Unsent edits will be repaired at the next opening:', error));
+    .catch((error: unknown) => {
+      if (isExpected(error)) console.warn('Unsent edits will be repaired at the next opening:', error);
+      else platform.reportError(new JobFailure('repairing unsent edits', error));
+    });
   if (isRepaired !== true) return opened;
   return openAsItIs(platform, { ...initial, stored: await platform.disk.load() }, options);
 }
@@ -65,7 +69,7 @@ async function openAsItIs(
   const history =
     packs || (snapshot?.state[0] ?? 0) >= checkpointVersion ? await disk.loadHistory() : undefined;
   // Without that code, the log will do.
-  const resume = !history && resumes && snapshot ? await disk.loadResume().catch(() => undefined) : undefined;
+  const resume = !history && resumes && snapshot ? await disk.loadResume().catch(ignoreExpected) : undefined;
   const resumed = history
     ? await history.resume(platform, config, stored, incarnationMin)
     : resume?.resumeReplica(config, stored, incarnationMin);

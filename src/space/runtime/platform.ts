@@ -26,7 +26,7 @@ import type { HistoryEngine } from '../history/open.ts';
 
 export type LocksChunk = typeof Locks;
 
-/** Time and randomness. */
+/** Time, randomness, and the error log. */
 export interface System {
   readonly clock: Clock;
   readonly random: Random;
@@ -34,6 +34,8 @@ export interface System {
   readonly randomBytes: (length: number) => Uint8Array;
   /** Returns a function that cancels the timer. */
   readonly after: (ms: number, run: () => void) => () => void;
+  /** Gets the bugs that background jobs meet. It must not throw. */
+  readonly reportError: (error: Error) => void;
 }
 
 /** The public keys of this device, and the operations of its private ones. */

@@ -6,8 +6,8 @@
 import { Counters } from '../../base/trace.ts';
 import type { Lane, LinkId, SendResult, Transport, TransportEvent } from '../../net/transport.ts';
 import type { Mesh, Route } from '../../net/webrtc/mesh.ts';
-import type { System } from './platform.ts';
-import { retry } from './retry.ts';
+import { Jobs, type JobSystem } from './jobs.ts';
+import { TransientFailure } from './failures.ts';
 
 /** The links in one room. */
 export type RoomMesh = Transport &
@@ -16,7 +16,7 @@ export type RoomMesh = Transport &
 
 interface Stay<Inner> {
   readonly create: () => Promise<Inner>;
-  readonly ended: AbortController;
+  readonly jobs: Jobs;
   creating?: Promise<Inner> | undefined;
   isRetrying?: true;
 }
@@ -24,13 +24,13 @@ interface Stay<Inner> {
 export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transport {
   protected inner: Inner | undefined;
   protected isOnline = false;
-  readonly #system: Pick<System, 'after'>;
+  readonly #system: JobSystem;
   readonly #subscribers = new Set<(event: TransportEvent) => void>();
   readonly #failures = new Counters();
   readonly #present = new Set<LinkId>();
   #stay: Stay<Inner> | undefined;
 
-  constructor(system: Pick<System, 'after'>) {
+  constructor(system: JobSystem) {
     this.#system = system;
   }
 
@@ -80,20 +80,20 @@ export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transpo
     this.inner?.setOnline(online);
     if (!online || stay === undefined) return;
     // Back online is a good moment to try, whatever the backoff says.
-    if (stay.isRetrying) this.created().catch(() => undefined);
-    else void retry(() => this.created(), this.#system, stay.ended.signal);
+    if (stay.isRetrying) void stay.jobs.attempt('loading the links', () => this.created());
+    else void stay.jobs.retry('loading the links', () => this.created());
     stay.isRetrying = true;
   }
 
   /** The next `setOnline` creates another mesh. */
   renew(create: () => Promise<Inner>): void {
     this.leave();
-    this.#stay = { create, ended: new AbortController() };
+    this.#stay = { create, jobs: new Jobs(this.#system) };
   }
   /** Ends every link and leaves the room. Subscribers stay. */
   leave(): void {
     this.inner?.close();
-    this.#stay?.ended.abort();
+    this.#stay?.jobs.cancel();
     this.#stay = this.inner = undefined;
     this.#present.clear();
   }
@@ -104,7 +104,7 @@ export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transpo
 
   protected created(): Promise<Inner> {
     const stay = this.#stay;
-    if (stay === undefined) return Promise.reject(new Error('this replica has left the room'));
+    if (stay === undefined) return Promise.reject(new TransientFailure('this replica has left the room'));
     return (stay.creating ??= stay.create().then(
       inner => {
         if (stay === this.#stay) this.#adopt(inner, stay);

@@ -20,7 +20,7 @@ import { SpaceDocuments } from '../documents.ts';
 import type { SpaceCredentials } from '../locks/opening.ts';
 import { LocksService } from '../services/locks.ts';
 import { until, within } from '../until.ts';
-import { CloseFailure } from './failures.ts';
+import { CloseFailure, TransientFailure } from './failures.ts';
 import { withJournal } from './journal.ts';
 import {
   configOf,
@@ -35,7 +35,7 @@ import type { HostEvent, InitialState, OpenedPlatform, Platform, Seat } from './
 import type { ReopenReason, Service } from './service.ts';
 import { longLogBatches, wantsCheckpointField } from '../../replica/history/history.ts';
 import type { HistoryEngine } from '../history/open.ts';
-import { retry } from './retry.ts';
+import { Jobs } from './jobs.ts';
 
 export type RuntimeState = 'opening' | 'recovering' | 'running' | 'rekeying' | 'closed';
 
@@ -69,6 +69,7 @@ export class SpaceRuntime {
   readonly #options: RuntimeOptions;
   readonly #services = new Set<Service>();
   readonly #stopped = new AbortController();
+  #jobs: Jobs;
   #config: Config;
   #credentials: SpaceCredentials;
   #seat: Seat;
@@ -84,7 +85,6 @@ export class SpaceRuntime {
   /** The latest request to reopen. Earlier ones give up. */
   #reopening: { readonly reason: ReopenReason } | undefined;
   #history: HistoryEngine | undefined;
-  #loadingHistory: Promise<unknown> | undefined;
   #moving: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
   #stopping: Promise<unknown> | undefined;
@@ -112,6 +112,7 @@ export class SpaceRuntime {
     this.spaceId = credentials.spaceId;
     this.origin = { isFounder, isOriginal };
     this.#options = options;
+    this.#jobs = new Jobs(platform);
     this.#config = config;
     this.#credentials = credentials;
     this.#seat = seatOf(platform, stored);
@@ -131,7 +132,8 @@ export class SpaceRuntime {
   /** Packs, checkpoints and compaction, for the current replica. Rejects if their code does not load. */
   async history(): Promise<ReturnType<HistoryEngine['attach']>> {
     this.#history ??= await this.platform.disk.loadHistory();
-    if (!(await until(this.driver, () => this.#mayBeginHistory))) throw new Error('the space is closed');
+    if (!(await until(this.driver, () => this.#mayBeginHistory)))
+      throw new TransientFailure('the space is closed');
     return this.#history.attach(this);
   }
   get #mayBeginHistory(): boolean {
@@ -156,7 +158,7 @@ export class SpaceRuntime {
       replica.history !== undefined ||
       replica.historyPort.inbox.packs.length > 0
     )
-      this.#loadingHistory ??= retry(() => this.history(), platform, this.stopped);
+      this.jobs.poll('loading the code for history', () => this.history());
   }
 
   /** A checkpoint is on its way, and the code for it can load meanwhile. */
@@ -172,6 +174,10 @@ export class SpaceRuntime {
   /** Replaced when the space reopens in place, like `keys`, `credentials` and `seat`. */
   get replica(): Replica {
     return this.driver.replica;
+  }
+  /** The background work of the current replica. It is cancelled when that is replaced or closed. */
+  get jobs(): Jobs {
+    return this.#jobs;
   }
   get keys(): SpaceKeys {
     return this.#config.keys;
@@ -312,7 +318,13 @@ export class SpaceRuntime {
     }
     this.#state = 'rekeying';
     this.#disconnect();
-    this.#replace((this.#reopening = { reason })).catch((cause: unknown) => this.requireReopen(cause));
+    const request = { reason };
+    this.#reopening = request;
+    void this.jobs
+      .attempt('reopening the space', () => this.#replace(request))
+      .then(attempt => {
+        if (!attempt.ok) this.requireReopen(attempt.error);
+      });
   }
 
   requireReopen(cause?: unknown): void {
@@ -343,7 +355,7 @@ export class SpaceRuntime {
       const read = await platform.disk[how]();
       const keyring = await platform.disk.readKeyring();
       if (keyring === undefined && request.reason === 'key-changed')
-        throw new Error('the device no longer has this space');
+        throw new TransientFailure('the device no longer has this space');
       const chunk = keyring && (await platform.load.locks());
       const open = await (how === 'resume'
         ? this.#history?.resumer(platform, read, journal)
@@ -369,6 +381,8 @@ export class SpaceRuntime {
         return true;
       }
       for (const service of this.#services) service.detach?.();
+      this.#jobs.cancel();
+      this.#jobs = new Jobs(platform);
       this.#config = config;
       this.#credentials = credentials;
       this.#seat = seatOf(platform, stored);
@@ -439,6 +453,7 @@ export class SpaceRuntime {
     this.#reopening = undefined;
     const closing = [...this.#services].map(async service => service.close?.());
     this.#services.clear();
+    this.#jobs.cancel();
     this.driver.leave();
     this.driver.close();
     network.mesh.close();

@@ -20,7 +20,6 @@ export class BookingService implements Service {
   readonly #catalogue: ReturnType<Sheets['valuesOf']>;
   readonly #runtime: SpaceRuntime;
   readonly #group: GroupService;
-  readonly #timers = new Set<() => void>();
 
   constructor(runtime: SpaceRuntime, group: GroupService) {
     this.#runtime = runtime;
@@ -33,7 +32,7 @@ export class BookingService implements Service {
   }
 
   attach(): void {
-    const { documents, driver, platform, replica } = this.#runtime;
+    const { documents, driver, jobs, platform, replica } = this.#runtime;
     const { client, decisions, tuning } = this.#group;
     if (replica.isReader || driver.isClosed) return;
     const asker: Asker = {
@@ -53,15 +52,7 @@ export class BookingService implements Service {
     // Nothing is decided on the word of a checkpoint's signer.
     this.desk = new WishDesk(sheets, asker, () => (replica.history?.promised ? undefined : client), {
       nowMs: () => platform.clock.monotonicMs(),
-      after: (ms, run) => {
-        // A closed desk still gets the answers to its last requests.
-        if (driver.isClosed || driver.replica !== replica) return;
-        const cancel = platform.after(ms, () => {
-          this.#timers.delete(cancel);
-          run();
-        });
-        this.#timers.add(cancel);
-      },
+      after: (ms, run) => void jobs.after(ms, run),
     });
   }
   /** For a caller that asks again by itself: a decision shows once it is stored. */
@@ -111,8 +102,6 @@ export class BookingService implements Service {
   close(): void {
     this.desk?.close();
     this.desk = undefined;
-    for (const cancel of this.#timers) cancel();
-    this.#timers.clear();
   }
 }
 

@@ -14,6 +14,7 @@ export function useFiles(
       ...limits,
       driver,
       system: platform,
+      jobs: () => runtime.jobs,
       mesh: platform.network.mesh,
       list: documents.valuesOf(fileListIdOf(spaceId)),
       load: () => platform.load.files(spaceId),

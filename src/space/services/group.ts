@@ -7,6 +7,7 @@ import type { HostEvent, Seat } from '../runtime/platform.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { DecisionService } from './decisions.ts';
+import { Jobs } from '../runtime/jobs.ts';
 
 declare global {
   /** Tests wait less long for voters (e2e/group-tuning.ts). */
@@ -42,23 +43,29 @@ export class GroupService implements Service {
   }
 
   attach(): void {
-    const { driver, locks, platform, replica, seat } = this.#runtime;
+    const { driver, jobs, locks, platform, replica, seat } = this.#runtime;
     if (replica.isReader || driver.isClosed) return;
-    const { signal } = (this.#seated = new AbortController());
+    const seated = new AbortController();
+    this.#seated = seated;
     this.#join(seat);
     if (seat.seat === 0) return;
     // The member that votes for this device, perhaps the founder, is the one of its first tab. If
     // that tab is closed, the member would be away while another tab is open.
-    platform.disk
-      .firstSeat?.(signal)
-      .then(async first => {
+    void jobs.retry('taking the first seat', async () => {
+      if (seated.signal.aborted) return;
+      // A failed attempt must release the seat, or the next would wait for it forever.
+      const held = new Jobs(platform, seated.signal);
+      try {
+        const first = await platform.disk.firstSeat?.(held.signal);
+        if (first === undefined) return;
         // The tab that had the seat may have left rows from under a later lock (LOCK19).
         await locks.settled();
-        if (!signal.aborted) this.#join(first);
-      })
-      .catch((error: unknown) => {
-        if (!signal.aborted) console.warn('The first seat of this device cannot be taken:', error);
-      });
+        if (!held.signal.aborted) this.#join(first);
+      } catch (error) {
+        held.cancel();
+        throw error;
+      }
+    });
   }
   #join(seat: Seat): void {
     const { driver, origin, isProtected, platform } = this.#runtime;

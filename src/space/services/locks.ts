@@ -8,7 +8,6 @@ import { founderBySecret } from '../locks/founder.ts';
 import type { Locks, LockState, NewLock } from '../locks/locks.ts';
 import type { SpaceLocks } from '../locks/space-locks.ts';
 import type { HostEvent, LocksChunk } from '../runtime/platform.ts';
-import { retry } from '../runtime/retry.ts';
 import type { Service } from '../runtime/service.ts';
 import type { RuntimeOptions, SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { Erasure } from '../erasure/erasure.ts';
@@ -24,8 +23,9 @@ export class LocksService implements Locks, Service {
   readonly #subscribers = new Set<() => void>();
   #isOnline = false;
   /** Settles once all news so far has been handed over. */
-  #news: Promise<void> | undefined;
-  #retrying: Promise<SpaceLocks> | undefined;
+  #news: Promise<unknown> | undefined;
+  /** News that came while the code did not load, in order. It concerns the next replica too. */
+  readonly #missed: ((locks: SpaceLocks) => void)[] = [];
   #linksHeld: Promise<unknown> | undefined;
   #state: LockState | undefined;
   /** What `#state` was derived from: the loaded locks' state, or the number of logs. */
@@ -51,6 +51,7 @@ export class LocksService implements Locks, Service {
     const locks = (this.loaded = new SpaceLocks(credentials, {
       driver,
       platform,
+      jobs: () => runtime.jobs,
       enterOldRoom,
       trustsLinks: this.#options.trustsLinks === true,
       catchUp: () => this.catchUp?.(),
@@ -159,6 +160,11 @@ export class LocksService implements Locks, Service {
     return this.#runtime.platform.device.sign(message);
   }
   tick(): void {
+    if (this.#missed.length > 0)
+      this.#runtime.jobs.poll('loading the code for locks', async () => {
+        const locks = await this.load();
+        for (const news of this.#missed.splice(0)) news(locks);
+      });
     this.loaded?.tick();
     this.erasure?.tick();
   }
@@ -170,7 +176,7 @@ export class LocksService implements Locks, Service {
   async reread(): Promise<void> {
     if (this.loaded === undefined && (await this.#runtime.platform.disk.readKeyring()) === undefined) return;
     const locks = await this.load().catch((error: unknown) => {
-      this.#failedToLoad(error, late => void late.reread().catch(() => undefined));
+      this.#failedToLoad(error, () => this.#rereadInBackground());
       throw error;
     });
     await locks.reread();
@@ -184,15 +190,20 @@ export class LocksService implements Locks, Service {
     this.#handOver(locks => locks.noteCame(from, text));
   }
   onHostEvent(event: HostEvent): void {
-    if (event === 'keyring') this.reread().catch(() => undefined);
+    if (event === 'keyring') this.#rereadInBackground();
+  }
+  /** A failure needs no retry: the keyring is read again before each link and each upload. */
+  #rereadInBackground(): void {
+    void this.#runtime.jobs.attempt('reading the keyring', () => this.reread());
   }
   #handOver(news: (locks: SpaceLocks) => void): void {
-    this.#news = this.load().then(news, (error: unknown) => this.#failedToLoad(error, news));
+    this.#news = this.#runtime.jobs.attempt('reading a lock', () =>
+      this.load().then(news, (error: unknown) => this.#failedToLoad(error, news)),
+    );
   }
   #failedToLoad(error: unknown, news: (locks: SpaceLocks) => void): void {
     const runtime = this.#runtime;
-    if (this.#options.retriesLocks === true)
-      void (this.#retrying ??= retry(() => this.load(), runtime.platform, runtime.stopped)).then(news);
+    if (this.#options.retriesLocks === true) this.#missed.push(news);
     else {
       // The key may be an old one by now.
       runtime.platform.network.mesh.leave();

@@ -10,4 +10,5 @@ export const webSystem: System = {
     const timer = setTimeout(run, ms);
     return () => clearTimeout(timer);
   },
+  reportError: error => console.error(error),
 };

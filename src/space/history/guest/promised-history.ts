@@ -28,6 +28,7 @@ import type { Context } from '../context.ts';
 import { firstId } from '../stored-log.ts';
 import { noteRecordOf } from './unverified-note.ts';
 import { type VerifierPort, verifierInThread } from './verifier-port.ts';
+import { ignoreExpected, TransientFailure } from '../../runtime/failures.ts';
 
 /** Each answer covers about 800 keystrokes, and a peer lets sixteen wait. */
 const requestsAtOnce = 8;
@@ -176,7 +177,7 @@ export class PromisedHistory {
     const { config, devices } = this.#port;
     const { directory } = context.state.log;
     const { key = '', proofs = [] } =
-      (await this.#call(context, verifier => verifier.outline(bytes)).catch(() => undefined)) ?? {};
+      (await this.#call(context, verifier => verifier.outline(bytes)).catch(ignoreExpected)) ?? {};
     const isWithin = rangesOf(key).every(
       ({ replicaId, from, count }) => from + count <= (this.#clock.get(replicaId) ?? 0),
     );
@@ -195,7 +196,7 @@ export class PromisedHistory {
     directory.add(key, false);
     // The verifier replays this pack while the next is being checked and stored.
     await this.#advancing;
-    this.advance(context).catch(() => undefined);
+    void context.jobs.attempt('verifying', () => this.advance(context));
     return true;
   }
 
@@ -232,7 +233,7 @@ export class PromisedHistory {
       log.directory.setDamaged(key);
     }
     const step = await log.disk.scrub({ ...next, batchId: firstId }, longLogBatches / 4);
-    if (!step.ok) throw new Error(`the disk cannot be read: ${step.reason}`);
+    if (!step.ok) throw new TransientFailure(`the disk cannot be read: ${step.reason}`);
     return step.whole.filter(({ replicaId }) => replicaId === next.replicaId).map(({ bytes }) => bytes);
   }
 

@@ -21,6 +21,7 @@ import { loggedNameOf } from '../../services/names.ts';
 import { until, within } from '../../until.ts';
 import type { Context } from '../context.ts';
 import type { UnverifiedNote } from './unverified-note.ts';
+import { TransientFailure } from '../../runtime/failures.ts';
 
 const salvageTitle = 'Edits on a wrong copy';
 /** What has not come this long after catching up with somebody is taken never to come. */
@@ -66,7 +67,7 @@ export async function salvage(context: Context, note: UnverifiedNote): Promise<v
   }
   const deleted = note.isFalse ? await deletedBy(reader, own, ownLogs) : '';
   if (isClosed() || stranded.some(batch => replica.has(batch.id, batch)))
-    throw new Error('the log has changed meanwhile');
+    throw new TransientFailure('the log has changed meanwhile');
   const lost = lostIn(replica, own.concat(stranded.filter(({ replicaId }) => ownLogs.has(replicaId))));
   if (note.isFalse || lost !== '') writePage(context, note, lost, deleted);
   await until(driver, () => replica.status().keeping.type === 'kept');

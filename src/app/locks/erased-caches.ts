@@ -7,23 +7,42 @@ import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { forgetDeletedQuote } from '../comments/comment-drafts.ts';
 import { newsOf } from '../news/news.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { browserStores, removeKeys, type BrowserStore } from '../../storage/indexeddb/browser-stores.ts';
+import { ignoreExpected } from '../../space/runtime/failures.ts';
+
+type Cleaner = (session: SpaceSession, store: BrowserStore) => void;
+
+const cleaners: Readonly<Record<NonNullable<BrowserStore['quotes']>, Cleaner | undefined>> = {
+  log: undefined,
+  undo: forgetUndo,
+  news: session => newsOf(session).dismiss(({ type }) => type !== 'notice'),
+  drafts: forgetDrafts,
+};
 
 /** Call it once the device has moved. It may be repeated. */
 export function forgetErased(session: SpaceSession): void {
-  const { spaceId, runtime } = session;
-  const { gate, replicaId = '' } = runtime?.replica ?? {};
+  const gate = session.runtime?.replica.gate;
   if (gate === undefined || gate.isBehind) return;
+  const doneKey = `peerloom/erased/${session.spaceId}`;
+  const isDone = keptChoice(doneKey) === String(gate.generation);
+  // Each tab has its own session storage. The rest is cleaned once for all.
+  for (const store of browserStores)
+    if (store.quotes !== undefined && (!isDone || store.kind === 'sessionStorage'))
+      cleaners[store.quotes]?.(session, store);
+  if (!isDone) keepChoice(doneKey, String(gate.generation));
+}
+
+/** The stacks that earlier replicas of this tab have stored for a reload. */
+function forgetUndo({ spaceId, runtime }: SpaceSession, store: BrowserStore): void {
   try {
-    // The undo stacks that this tab has stored for a reload.
-    for (const key of Object.keys(sessionStorage))
-      if (key.startsWith(`peerloom/undo/${spaceId}`) && !key.endsWith(replicaId))
-        sessionStorage.removeItem(key);
-  } catch {
-    // Without storage there are none.
+    removeKeys(store, spaceId, key => key.endsWith(runtime?.replica.replicaId ?? ''));
+  } catch (error) {
+    // A browser that denies storage has none.
+    ignoreExpected(error);
   }
-  const doneKey = `peerloom/erased/${spaceId}`;
-  if (keptChoice(doneKey) === String(gate.generation)) return;
-  newsOf(session).dismiss(({ type }) => type !== 'notice');
+}
+
+function forgetDrafts(session: SpaceSession): void {
   const { documents } = readCatalogue(session.catalogue.document, session.firstPage);
   for (const id of [
     session.firstPage,
@@ -32,5 +51,4 @@ export function forgetErased(session: SpaceSession): void {
     if (documents.some(({ documentId }) => documentId === id))
       forgetDeletedQuote(id, () => session.pageOf(id).text());
     else removeDrafts(id);
-  keepChoice(doneKey, String(gate.generation));
 }

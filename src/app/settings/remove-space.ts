@@ -5,7 +5,7 @@ import { changesOf, listOf } from '../../ui/quantities.ts';
 import { filesIfAny } from '../attachments/entrance.ts';
 import { appRoot } from '../session/app-root.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { readCatalogue } from '../../workspace/model/catalogue.ts';
+import { isId } from '../../base/ids.ts';
 import { withdrawClaims } from '../../space/files/withdraw-claims.ts';
 
 const words = {
@@ -60,12 +60,9 @@ export async function removeSpace(session: SpaceSession): Promise<string> {
     if ((await session.mailbox?.withdraw()) === false && !(await ask(question))) return '';
   }
   if (attached !== undefined && !isLast) await withdrawClaims(attached, session.mailbox);
-  const { documents, removed } = readCatalogue(session.catalogue.document, session.firstPage);
+  const documents = [session.firstPage, ...session.catalogue.document.map('documents').keys().filter(isId)];
   session.close();
-  await forgetSpace(
-    spaceId,
-    [...documents, ...removed].map(({ documentId }) => documentId),
-  );
+  await forgetSpace(spaceId, documents);
   location.replace(appRoot);
   return '';
 }

@@ -1,26 +1,27 @@
-import { afterEach, expect, test } from 'vitest';
-import type { SpaceId } from '../../base/ids.ts';
+import { expect, test } from 'vitest';
+import type { DeviceId, SpaceId } from '../../base/ids.ts';
 import { forgetSpace } from './forget-space.ts';
-import { forgetMailboxNotes, mailboxNotesOf } from './mailbox-notes.ts';
-import { ProfileStore } from './profile-store.ts';
+import { mailboxNotesOf } from './mailbox-notes.ts';
+import { MetStore } from './met-store.ts';
 
-const [gone, kept] = ['1f', '2f'].map(digits => digits.repeat(16)) as [SpaceId, SpaceId];
-
-afterEach(async () => {
-  await forgetMailboxNotes(kept);
-  localStorage.clear();
-});
-
-test('a removed space loses its record and its mailbox notes, and another space keeps its notes', async () => {
-  const profiles = await ProfileStore.open();
-  await profiles.keepSpace({ spaceId: gone, secret: new Uint8Array(32), openedMs: 1 });
-  for (const spaceId of [gone, kept]) await mailboxNotesOf(spaceId).update(() => 'read up to 7');
-  await forgetSpace(gone, []);
-  const left = [
-    await profiles.space(gone),
-    await mailboxNotesOf(gone).read(),
-    await mailboxNotesOf(kept).read(),
+async function storeSpace() {
+  const id = crypto.randomUUID().replaceAll('-', '') as SpaceId;
+  const met = await MetStore.open(id);
+  await met.keep([{ deviceId: 'd' as DeviceId, name: 'Ana', colour: 1, metMs: 1 }]);
+  await mailboxNotesOf(id).update(() => 'notes');
+  sessionStorage.setItem(`peerloom/undo/${id}/tab`, 'undo');
+  const read = async () => [
+    (await met.all().finally(() => met.close()))[0]?.name,
+    await mailboxNotesOf(id).read(),
+    sessionStorage.getItem(`peerloom/undo/${id}/tab`),
   ];
-  profiles.close();
-  expect(left).toEqual([undefined, undefined, 'read up to 7']);
+  return { id, read };
+}
+
+test('a removed space leaves nothing in the stores that it shares with others', async () => {
+  const removed = await storeSpace();
+  const kept = await storeSpace();
+  await forgetSpace(removed.id, []);
+  expect(await removed.read()).toEqual([undefined, undefined, null]);
+  expect(await kept.read()).toEqual(['Ana', 'notes', 'undo']);
 });

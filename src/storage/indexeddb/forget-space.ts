@@ -1,7 +1,7 @@
 /** Deletes all that this browser stores of one space. */
 import { deleteDB, openDB } from 'idb';
 import type { SpaceId } from '../../base/ids.ts';
-import { forgetMailboxNotes } from './mailbox-notes.ts';
+import { browserStores, removeKeys } from './browser-stores.ts';
 import { removedKeyOf } from './spaces-aside.ts';
 
 /**
@@ -12,15 +12,25 @@ import { removedKeyOf } from './spaces-aside.ts';
  */
 export async function forgetSpace(spaceId: SpaceId, documents: readonly string[]): Promise<void> {
   localStorage.setItem(removedKeyOf(spaceId), String(Date.now()));
-  const profile = await openDB('peerloom');
-  await profile.delete('spaces', spaceId);
-  profile.close();
-  const known =
-    'databases' in indexedDB ? await indexedDB.databases() : [{ name: `peerloom-space-${spaceId}` }];
-  for (const { name = '' } of known) if (name.includes(spaceId)) await deleteDB(name);
-  if ('databases' in indexedDB) await forgetMailboxNotes(spaceId);
-  const isOurs = (key: string): boolean => [spaceId, ...documents].some(id => key.includes(id));
-  for (const storage of [localStorage, sessionStorage])
-    for (const key of Object.keys(storage))
-      if (isOurs(key) && key !== removedKeyOf(spaceId)) storage.removeItem(key);
+  const databases = (await indexedDB.databases()).map(({ name = '' }) => name);
+  for (const store of browserStores.filter(({ scope }) => scope !== 'device')) {
+    const { kind, prefix, scope, table = '' } = store;
+    if (kind === 'database') {
+      for (const name of databases) if (name.startsWith(prefix + spaceId)) await deleteDB(name);
+    } else if (kind === 'rows') {
+      // Opening a database that is not there would create it without its tables.
+      if (databases.includes(prefix)) await deleteRows(prefix, table, spaceId);
+    } else for (const id of scope === 'document' ? documents : [spaceId]) removeKeys(store, id);
+  }
+}
+
+async function deleteRows(name: string, table: string, spaceId: SpaceId): Promise<void> {
+  const database = await openDB(name);
+  try {
+    await database.delete(table, spaceId);
+    // An array sorts after every string.
+    await database.delete(table, IDBKeyRange.bound([spaceId], [spaceId, []]));
+  } finally {
+    database.close();
+  }
 }

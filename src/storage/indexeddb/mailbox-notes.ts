@@ -14,11 +14,6 @@ async function withDatabase<T>(use: (database: IDBPDatabase) => Promise<T>): Pro
   }
 }
 
-export async function forgetMailboxNotes(spaceId: SpaceId): Promise<void> {
-  if ((await mailboxNotesOf(spaceId).read()) !== undefined)
-    await withDatabase(database => database.delete('notes', spaceId));
-}
-
 export function mailboxNotesOf(spaceId: SpaceId) {
   return {
     /** A device that has never used a mailbox gets no database for that. */

@@ -309,3 +309,40 @@ test('[ERASE20] [ERASE21] what was quoted, cached or attached leaves every scree
     await peer.end('SIGTERM');
   }
 });
+
+test('[ERASE22] erasing lists the files that no document links, and takes only the ticked ones', async ({
+  browser,
+  server,
+}, { outputDir }) => {
+  const ana = await Writer.open(
+    await browser.newContext({ viewport: { width: 390, height: 800 } }),
+    server.url,
+    'Ana',
+  );
+  const { page } = ana;
+  await page.evaluate(async () => {
+    const { session } = globalThis.peerloom!;
+    const files = await session.files!();
+    const { id } = await files.add(new Blob(['map']), { name: 'Map.txt' });
+    await files.add(new Blob(['zebraFILE']), { name: 'zebraNAME.txt' });
+    await files.add(new Blob(['rules']), { name: 'Rules.txt' });
+    session.page.edit([{ from: 0, to: 0, insert: `Choir\n\n[Map.txt](peerloom:file/${id})` }]);
+    location.hash = '#/settings';
+  });
+  await button(ana, 'Erase history…').click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText('These files stay');
+  await expect(dialog.locator('label')).toHaveText(['Erase Rules.txt', 'Erase zebraNAME.txt']);
+  await dialog.getByLabel('Erase zebraNAME.txt').check();
+  for (const colorScheme of ['light', 'dark'] as const) {
+    await page.emulateMedia({ colorScheme });
+    await page.screenshot({ path: join(outputDir, `${colorScheme}.png`) });
+  }
+  await button(ana, 'Erase history').click();
+  await expect(notice(ana)).toContainText('You erased the history', soon);
+  const names = await page.evaluate(async () =>
+    (await globalThis.peerloom!.session.files!()).list().map(({ name }) => name),
+  );
+  expect(names.sort()).toEqual(['Map.txt', 'Rules.txt']);
+  await expect.poll(async () => markedIn(await storageOf(ana))).toEqual([]);
+});

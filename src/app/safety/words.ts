@@ -260,6 +260,9 @@ export const words = {
       ],
       ['If it was a password,', 'change it too.'],
     ],
+    unlinked: 'These files stay,',
+    tickFiles: 'although no document links to them. Tick those that should be erased too.',
+    eraseFile: (name: string): string => `Erase ${name}`,
     busy: 'Erasing history… Keep this open. The page reloads when it’s done.',
     refused: {
       'not-admin': 'Only an admin can erase history. People shows who that is.',

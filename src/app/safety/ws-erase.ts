@@ -8,6 +8,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { styles } from '../settings/ws-storage.styles.ts';
 import { words as all } from './words.ts';
 import { guestLinksWarning } from '../documents/guest-links.ts';
+import { setDeleted, unlinkedFiles } from './unlinked-files.ts';
 
 const words = all.erase;
 const quotesMax = 5;
@@ -46,13 +47,26 @@ export class WsErase extends LitElement {
     const facts = words.facts.map(([strong, rest]) => html`<p class="whole"><b>${strong}</b> ${rest}</p>`);
     const endsGuestLinks = guestLinksWarning(session);
     if (endsGuestLinks !== '') facts.push(html`<p class="whole">${endsGuestLinks}</p>`);
-    if ((await askFor(words.question, html`${facts}`)) === undefined) return '';
+    const files = (await unlinkedFiles(session)).map(
+      ({ id, name }) =>
+        html`<label class="whole tick"
+          ><input type="checkbox" name="file" value=${id} />${words.eraseFile(name)}</label
+        >`,
+    );
+    if (files.length > 0)
+      facts.push(html`<p class="whole"><b>${words.unlinked}</b> ${words.tickFiles}</p>`, ...files);
+    const form = await askFor(words.question, html`${facts}`);
+    if (form === undefined) return '';
+    // Erasing takes deleted files along, and never chooses any itself.
+    const ticked = form.getAll('file') as string[];
+    setDeleted(session, ticked, true);
     this.said = words.busy;
     const { runtime } = session;
     const unsubscribe = runtime?.driver.subscribe(
       () => (this.progress = runtime.locks.erasure?.progress ?? 0),
     );
     const outcome = await locks.eraseHistory(session.profile().name).finally(unsubscribe);
+    if (!outcome.ok && outcome.reason !== 'unfinished') setDeleted(session, ticked, false);
     return outcome.ok ? words.busy : words.refused[outcome.reason];
   }
 

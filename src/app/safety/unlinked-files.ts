@@ -1,0 +1,25 @@
+/** Attached files that no document links. Deleting a page leaves its files in the list, so erasing asks about them. */
+import { fileAddresses } from '../../space/files/address.ts';
+import { writeDeleted } from '../../space/files/file-list.ts';
+import { readCatalogue } from '../../workspace/model/catalogue.ts';
+import { fileListOf, listedFiles } from '../attachments/listed-files.ts';
+import { contentOf } from '../documents/by-kind.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+
+/** Documents in the trash link nothing: they are about to be erased. */
+export async function unlinkedFiles(session: SpaceSession): Promise<ReturnType<typeof listedFiles>> {
+  const files = listedFiles(session);
+  if (files.length === 0) return [];
+  const linked = new Set<string | undefined>();
+  for (const { documentId, kind } of readCatalogue(session.catalogue.document, session.firstPage).documents) {
+    const content = await contentOf(kind);
+    for (const [, id] of JSON.stringify(content?.asJson(session, documentId) ?? {}).matchAll(fileAddresses))
+      linked.add(id);
+  }
+  return files.filter(({ id }) => !linked.has(id));
+}
+
+export function setDeleted(session: SpaceSession, ids: readonly string[], isDeleted: boolean): void {
+  for (const id of ids)
+    fileListOf(session).transact(list => writeDeleted(list, id, isDeleted ? Date.now() : undefined));
+}

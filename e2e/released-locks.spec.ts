@@ -16,6 +16,7 @@ const releases = [
   { commit: '5d9ce444', origin: 'http://localhost:18190', hasMailboxes: false },
   { commit: 'c81ba9bf', origin: 'http://localhost:18191', hasMailboxes: true },
   { commit: 'c55d35de', origin: 'http://localhost:18192', hasMailboxes: true },
+  { commit: 'a7ae960a', origin: 'http://localhost:18193', hasMailboxes: true },
 ];
 
 /** The `expected.json` of 5d9ce444. */
@@ -28,18 +29,24 @@ interface FirstFeatures {
     comment: { on: string; says: string };
   };
   board: { name: string; cards: string[][] };
-  poll: { name: string; answers: string[] };
+  poll: { name: string; answers: string[]; withWaiting?: string[] };
   sheet: { name: string; confirmed: string[][]; requested?: string[][]; recovered?: string[][] };
 }
 /** What later releases add to it. */
 interface LaterFeatures {
-  board: { name: string; card: { title: string; note: string; comment: string; due: string } };
+  board: { name: string; card?: { title: string; note: string; comment: string; due: string } };
   typed: { name: string; lines: string[] };
-  folders: [level: number, name: string][];
+  table?: { name: string; rows: string[] };
+  folders?: [level: number, name: string][];
   file: { name: string; sha256: string };
 }
 type Expected = FirstFeatures | (FirstFeatures & LaterFeatures);
 const expectedOf = (commit: string) => JSON.parse(releasedText(commit, 'expected.json')) as Expected;
+/** A writer takes in the answers that wait in the mailboxes. */
+const withGuests = (expected: Expected): Expected => ({
+  ...expected,
+  poll: { ...expected.poll, answers: expected.poll.withWaiting ?? expected.poll.answers },
+});
 
 const tall = { viewport: { width: 1440, height: 1200 } };
 const open = (page: Page, name: string) =>
@@ -81,11 +88,20 @@ async function showsDocuments(
   expect(writer.errors).toEqual([]);
 }
 
-async function showsLaterFeatures(page: Page, { board, typed, folders }: LaterFeatures): Promise<void> {
+async function showsLaterFeatures(
+  page: Page,
+  { board, typed, table, folders = [] }: LaterFeatures,
+): Promise<void> {
   await open(page, typed.name);
   await expect
     .poll(() => page.locator('.cm-line').allTextContents())
     .toEqual(expect.arrayContaining(typed.lines));
+  if (table !== undefined) {
+    await open(page, table.name);
+    const rows = table.rows.map(row => new RegExp(row.split(/, | \/ /).join('[^]*')));
+    await expect(page.getByRole('main').getByRole('row')).toContainText(rows);
+  }
+  if (board.card === undefined) return;
   await open(page, board.name);
   await page.getByRole('main').getByRole('button', { name: board.card.title }).first().click();
   const card = page.getByRole('dialog', { name: 'Card' });
@@ -165,7 +181,7 @@ for (const { commit, origin, hasMailboxes } of releases) {
         for (const words of expected.page.words) await expect(page.getByRole('article')).toContainText(words);
         // No writer's tab has been here, so the always-on copy has recorded what it had decided.
         await open(page, expected.sheet.name);
-        await expect(page.getByRole('main')).toContainText(/Ana, confirmed[^]*Bo, confirmed/);
+        await expect(page.getByRole('main')).toContainText(/Ana, confirmed[^]*(Bo|Pia \(guest\)), confirmed/);
         const writer = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
         await showsAll(writer, 'confirmed');
         await downloadsFile(writer.page, expected);
@@ -207,7 +223,11 @@ for (const { commit, origin, hasMailboxes } of releases) {
       startServer,
     }) => {
       const { url } = await startServer(['--mailboxes', await copyOf(commit, 'mailboxes')]);
-      await showsAll(await Writer.open(await browser.newContext(tall), linkOf('edit', url)), 'confirmed');
+      await showsDocuments(
+        await Writer.open(await browser.newContext(tall), linkOf('edit', url)),
+        withGuests(expected),
+        'confirmed',
+      );
     });
 }
 

@@ -153,7 +153,7 @@ describe('its API', () => {
     expect(namesOf('peerloom/space in Node')).toEqual(namesOf('peerloom/space'));
   });
 
-  describe.each(['c81ba9bf', 'c55d35de'])('since %s', commit => {
+  describe.each(['c81ba9bf', 'c55d35de', 'a7ae960a'])('since %s', commit => {
     const released = JSON.parse(releasedText(commit, 'api.json')) as {
       exports: Record<string, { values: string[]; types: string[] }>;
       flags: Record<string, string[]>;
@@ -171,7 +171,7 @@ describe('its API', () => {
       'keeps every released flag of %s',
       { tags: 'rest' },
       async (name, flags) => {
-        expect((await command(name, '--help')).out.match(/--[a-z-]+/g)).toEqual(
+        expect((await command(...(name.split(' ') as [string]), '--help')).out.match(/--[a-z-]+/g)).toEqual(
           expect.arrayContaining(flags),
         );
       },

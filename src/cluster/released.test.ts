@@ -1,4 +1,4 @@
-/** Clusters that c55d35de stored start again with their data (e2e/released/README.md). */
+/** Clusters that released versions stored start again with their data (e2e/released/README.md). */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { cp } from 'node:fs/promises';
@@ -25,17 +25,18 @@ const protocols = [
 ] as const;
 
 async function readAndWriteOn(
+  commit: string,
   killedBefore: readonly string[],
   options: { timeoutMs?: number },
 ): Promise<void> {
-  await cp(releasedPath('c55d35de', 'cluster'), folderOf('.'), { recursive: true });
+  await cp(releasedPath(commit, 'cluster'), folderOf('.'), { recursive: true });
   for (const [at, step] of killedBefore.entries()) {
     const child = fork(new URL('disk/migration.testing.ts', import.meta.url), [folderOf(`${at + 1}`), step], {
       execArgv: ['--import', 'tsx'],
     });
     expect(await once(child, 'exit')).toEqual([null, 'SIGKILL']);
   }
-  const link = releasedFragment('c55d35de', 'cluster');
+  const link = releasedFragment(commit, 'cluster');
   const spaces = await Promise.all(['1', '2', '3', '4'].map(device => open(device, { link, store: false })));
   for (const space of spaces) await expect.poll(() => space.status.peers, soon).toBe(3);
 
@@ -59,10 +60,12 @@ async function readAndWriteOn(
   }
 }
 
-test('the members of every protocol read what they stored, and write on', { tags: 'rest' }, () =>
-  readAndWriteOn([], {}),
+test.each(['c55d35de', 'a7ae960a'])(
+  '%s: the members of every protocol read what they stored, and write on',
+  { tags: 'rest' },
+  commit => readAndWriteOn(commit, [], {}),
 );
 
 test('also after a kill at each step of the migration, and with another timeoutMs', { tags: 'rest' }, () =>
-  readAndWriteOn(['commit', 'witness', 'clear'], { timeoutMs: 2500 }),
+  readAndWriteOn('c55d35de', ['commit', 'witness', 'clear'], { timeoutMs: 2500 }),
 );

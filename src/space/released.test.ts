@@ -156,3 +156,11 @@ test(
     await expect.poll(() => guest.page.toString(), soon).toContain('Cy wrote this while away.');
   },
 );
+
+test('a7ae960a: a forked log opens from its checkpoint with both branches', async () => {
+  await cp(releasedPath('a7ae960a', 'forked'), folderOf('forked'), { recursive: true });
+  const space = await open('forked', { link: releasedFragment('a7ae960a', 'forked'), signaling: [] });
+  const diary = space.document('diary');
+  expect(diary.text('days').toString()).toMatch(/^The copy went on\.\n(day \d+\n){170}The original went on/);
+  expect(diary.toJSON()).toEqual({ crew: { cook: 'Bo', skipper: 'Ana' }, trips: 111 });
+});

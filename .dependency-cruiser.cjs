@@ -234,7 +234,7 @@ module.exports = {
       name: 'only-services-join-a-space',
       comment: 'The group, the decision record, names and the mailbox are services of the runtime.',
       severity: 'error',
-      from: { path: '^(src/(app|space)|headless)/', pathNot: [TEST, src('space/services')] },
+      from: { path: '^(src/(app|space)|headless)/', pathNot: [TEST, src('space/(services|mailbox)')] },
       to: {
         path: '^src/(replica/(group/(group|decision-record)|peers/device-names)|mailbox/exchange)\\.ts$',
         dependencyTypesNot: ['type-only'],
@@ -533,7 +533,7 @@ module.exports = {
         // Asked for by `--nats` alone.
         npm('@nats-io/transport-node'),
         // Asked for by `--mailboxes` alone.
-        '^src/(mailbox/(admission|keys|messages)|space/process/durable-files)\\.ts$',
+        '^src/(mailbox/(admission|announcements|keys|list-delta|messages)|space/process/durable-files)\\.ts$',
         // Asked for by `--keep` alone.
         '^headless/(household|natives|options)\\.ts$',
         // The command ends with npm, and in a clone runs from its sources.

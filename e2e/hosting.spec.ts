@@ -14,6 +14,12 @@ import { freePort, type AppServer } from './server.ts';
 import { expect, needs, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 import { whyMissing } from '../scripts/programs.mjs';
+import { watchingText } from '../src/mailbox/announcements.ts';
+import { spaceKeysOf } from '../src/base/space-keys.ts';
+import { nobleCrypto } from '../src/sync/crypto.ts';
+import { invitationOf } from '../src/space/link.ts';
+import { mailboxKeysOf } from '../src/mailbox/keys.ts';
+import { Uploader } from '../signaling-server/mailboxes/uploader.testing.ts';
 
 const slow = { tag: '@slow' };
 const behindProxy = ['--trusted-hops', '1'];
@@ -116,6 +122,36 @@ test('under a path behind nginx, as in the example', async ({ startServer }) => 
   expect(link.split('#')[0]).toBe(`${url}/loom/s`);
   expect(server.warned).toBe('');
 });
+
+for (const proxy of ['nginx', 'caddy'] as const)
+  test(`[MAIL25] behind ${proxy}, a waiting tab hears of a new part`, async ({ startServer }, info) => {
+    const server = await startServer([...behindProxy, '--mailboxes', info.outputPath('mailboxes')]);
+    const ana = await Writer.open(await device(), `${(await before(proxy, server)).url}/loom/`, 'Ana');
+    const heard: string[] = [];
+    ana.page.on('websocket', socket =>
+      socket.on('framereceived', ({ payload }) => heard.push(String(payload))),
+    );
+    await ana.page.evaluate(
+      'peerloom.session.loadMailbox().then(() => peerloom.session.mailbox.setOn(true))',
+    );
+    await expect.poll(() => heard).toContain(watchingText);
+    const { storage } = spaceKeysOf(nobleCrypto, invitationOf(await ana.shareLink()).secret);
+    const uploader = new Uploader(server.port, mailboxKeysOf(nobleCrypto, storage).token);
+    const bytes = new Uint8Array(200);
+    const id = uploader.idOf(bytes);
+    await uploader.put(bytes);
+    const storedMs = performance.now();
+    await ana.page.waitForFunction(
+      part =>
+        (globalThis.peerloom?.session.mailbox as unknown as { partIds: string[] }).partIds.includes(part),
+      id,
+    );
+    info.annotations.push({
+      type: 'fetched after ms',
+      description: (performance.now() - storedMs).toFixed(),
+    });
+    await expect.poll(() => heard).toContain(`part ${id}`);
+  });
 
 test('as plain files under a path, with the server and its mailboxes elsewhere', async ({ startServer }) => {
   const port = await freePort();

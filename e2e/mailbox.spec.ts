@@ -12,6 +12,7 @@ import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { expect, test as base } from './test.ts';
 import { Writer } from './writer.ts';
+import { Mailboxes } from '../signaling-server/mailboxes/mailboxes.ts';
 
 const test = base.extend<{ folder: string }>({
   // An automatic fixture is set up first, so the folder is removed after the servers have stopped.
@@ -493,6 +494,43 @@ test('a tab of 5d9ce444 works beside a mailbox, and a newer tab carries its chan
     await context.close();
     await leave(ana.writer);
     await (await come(browser, link, 'Bo')).shows('New. Old.');
+  } finally {
+    await released.close();
+  }
+});
+
+test('a tab of a7ae960a and one of today’s take turns in one mailbox', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const { url } = await startServer(['--mailboxes', folder]);
+  const released = await createSignalingServer({
+    distDir: releasedPath('a7ae960a', 'app'),
+    port: 0,
+    openMailboxes: parts => Mailboxes.open(folder, parts),
+  });
+  try {
+    const ana = await come(browser, url, 'Ana');
+    await ana.type('One.');
+    const { hash } = new URL(await shareWithMailbox(ana));
+    // The servers share only the folder, so the tabs never link.
+    const bo = await come(browser, `http://localhost:${String(released.port)}/s${hash}`, 'Bo');
+    await bo.shows('One.');
+    for (const [writer, reader, words] of [
+      [bo, ana, ' Two.'],
+      [ana, bo, ' Three.'],
+    ] as const) {
+      await writer.append(words);
+      await expect
+        .poll(async () => {
+          for (const { page } of [writer, reader]) await page.evaluate('peerloom.session.mailbox.sync()');
+          return reader.text();
+        })
+        .toContain(words);
+    }
+    await leave(bo);
+    await leave(ana);
   } finally {
     await released.close();
   }

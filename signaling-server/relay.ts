@@ -45,8 +45,22 @@ type Fault = 'malformed' | 'not-joined' | 'too-fast' | 'relay-off' | 'relay-full
 /** A wait as the protocol allows it. */
 const patience = (waitMs: number): number => Math.min(Math.ceil(waitMs), retryAfterMsMax);
 
+export interface Watcher {
+  /** Must not throw. */
+  sendText(text: string): void;
+}
+
+/** The sockets that watch a mailbox instead of joining a room (mailboxes/watchers.ts). */
+export interface MailboxWatchers {
+  /** False if `text` is no request to watch. */
+  receive(watcher: Watcher, text: string): boolean;
+  leave(watcher: Watcher): void;
+}
+
 /** What all sockets share. */
 export interface RelaySettings {
+  /** Undefined without mailboxes. */
+  readonly watchers?: MailboxWatchers | undefined;
   readonly rooms: Rooms;
   /** Undefined if y-webrtc's protocol is switched off. */
   readonly topics: Topics | undefined;
@@ -183,6 +197,10 @@ export class RelaySocket implements Member {
       this.#obey(decoded.value, bytes.length);
       return;
     }
+    if (this.#settings.watchers?.receive(this, bytes.toString('utf8')) === true) {
+      clearTimeout(this.#joinTimer);
+      return;
+    }
     this.#settings.metrics.add('malformed', decoded.reason);
     this.#fault('malformed');
   }
@@ -295,6 +313,7 @@ export class RelaySocket implements Member {
   #left(): void {
     clearTimeout(this.#joinTimer);
     this.#settings.topics?.leave(this);
+    this.#settings.watchers?.leave(this);
     const seat = this.#seat;
     this.#seat = undefined;
     if (seat !== undefined) this.#settings.rooms.leave(seat);

@@ -34,7 +34,7 @@ import { HostingFaults } from './hosting-faults.ts';
 import { IceServers, type IceOptions } from './ice-servers.ts';
 import { defaultLimits, type ServerLimits } from './limits.mjs';
 import { PlainConnections } from './plain-connections.ts';
-import type { RelaySettings } from './relay.ts';
+import type { MailboxWatchers, RelaySettings } from './relay.ts';
 import { Relays } from './relays.ts';
 import { Rooms } from './rooms.ts';
 import { answer, StaticFiles } from './static.ts';
@@ -83,6 +83,12 @@ export type ClusterParts = Pick<
 >;
 
 export interface Cluster {
+  /** To and from the other processes. */
+  readonly bus: {
+    subscribe(subject: string, receive: (text: string) => void): void;
+    unsubscribe(subject: string): void;
+    publish(subject: string, text: string): unknown;
+  };
   /** Connects in the background, and again whenever it has to. */
   open(): void;
   isConnected(): boolean;
@@ -91,9 +97,11 @@ export interface Cluster {
 
 export type MailboxParts = Pick<RelaySettings, 'metrics' | 'limits' | 'nowMs'> & {
   readonly warn?: SignalingServerOptions['warn'];
+  readonly bus?: Cluster['bus'] | undefined;
 };
 
 export interface MailboxHost {
+  readonly watchers: MailboxWatchers;
   /** Never rejects. */
   serve(request: IncomingMessage, response: ServerResponse, address: string): Promise<void>;
   close(): void;
@@ -135,7 +143,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const frames = options.withoutRelay === true ? undefined : new FrameBuckets(limits);
   const parts = { rooms, topics, frames, metrics, limits, nowMs };
   const cluster = options.createCluster?.(parts);
-  const mailboxes = await options.openMailboxes?.({ ...parts, warn: options.warn });
+  const mailboxes = await options.openMailboxes?.({ ...parts, warn: options.warn, bus: cluster?.bus });
   const faults = new HostingFaults({
     trustedHops,
     admission,
@@ -240,7 +248,13 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
 
   const { stun: otherStun = [], turn = [] } = options.ice ?? {};
   const ice = new IceServers({ stunPort: stun && at.port, stun: otherStun, turn });
-  const settings: RelaySettings = { ...parts, admission, ice, wallMs: () => Date.now() };
+  const settings: RelaySettings = {
+    ...parts,
+    admission,
+    ice,
+    watchers: mailboxes?.watchers,
+    wallMs: () => Date.now(),
+  };
   cluster?.open();
   const relays = new Relays(settings, { below: randomInt });
   const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {

@@ -1,6 +1,7 @@
 /**
  * `npm run bench -- mailbox`: how long a guest waits for verified, editable text from a mailbox and from
- * a live peer, and what a thousand mailboxes cost the server in memory. See bench/README.md.
+ * a live peer, and what a thousand mailboxes cost the server in memory. `--costs` runs only the
+ * rows in virtual time: traffic, parts and delays. See bench/README.md.
  */
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -24,9 +25,20 @@ import {
 } from '../report.ts';
 import { freePort, startServer } from '../server.ts';
 import { timeGuests } from './guests.ts';
+import {
+  idleHour,
+  linkedMembers,
+  openingAfterLocks,
+  pastWriters,
+  waitingMs,
+} from '../../src/sim/mailbox/costs.ts';
 
 const { values } = parseArgs({
-  options: { json: { type: 'boolean', default: false }, runs: { type: 'string', default: '7' } },
+  options: {
+    costs: { type: 'boolean', default: false },
+    json: { type: 'boolean', default: false },
+    runs: { type: 'string', default: '7' },
+  },
 });
 const runs = wholeOption('runs', values.runs);
 const histories = [100, 3000];
@@ -71,11 +83,34 @@ async function memoryGrowth(port: number, pid: number): Promise<number> {
   return most - before;
 }
 
+const rows: Row[] = [];
+const targets: Target[] = [];
+function addCost(subject: string, measure: string, unit: Row['unit'], value: number, limit?: number): void {
+  rows.push(rowOf({ subject, measure, library: 'mailbox', unit }, [value], undefined));
+  if (limit !== undefined)
+    targets.push({ name: `${subject}: ${measure}`, value, limit, holds: value <= limit });
+}
+
+const idle = await idleHour(300);
+addCost('an idle tab after 300 writers', 'traffic an hour', 'bytes', idle.bytes, 300_000);
+addCost('an idle tab after 300 writers', 'requests an hour', 'count', idle.requests);
+const past = await pastWriters(2000);
+addCost('2,000 past writers', 'who did not fit', 'count', 2000 - past.stored, 0);
+addCost('2,000 past writers', 'parts', 'count', past.parts);
+const opening = await openingAfterLocks(30);
+addCost('opening after 30 locks', 'requests', 'count', opening.requests, 12);
+addCost('opening after 30 locks', 'traffic', 'bytes', opening.bytes);
+addCost('8 linked members', 'edits downloaded again', 'bytes', (await linkedMembers(8)).partBytes, 0);
+addCost('a waiting tab', 'learns of a part', 'ms', await waitingMs(true), 2000);
+addCost('a waiting tab', 'the same without a socket', 'ms', await waitingMs(false));
+if (values.costs) {
+  conclude({ suite: 'mailbox', rows, targets }, values.json);
+  process.exit();
+}
+
 warnWhenBusy();
 await build({ root: ROOT, logLevel: 'error' });
 await buildCommands();
-const rows: Row[] = [];
-const targets: Target[] = [];
 for (const batches of histories) {
   const times = await withServer(port => timeGuests(`http://localhost:${String(port)}/`, batches, runs));
   const subject = `a page of ${String(batches)} batches`;

@@ -34,8 +34,8 @@ export const rulePlants = [
     'MAIL13',
     'key-without-lock',
     'a device whose log lacks its lock promises guests everything',
-    'src/space/services/mailbox.ts',
-    [' || lacksLock', ''],
+    'src/space/mailbox/status.ts',
+    [' || lacksLock(context)', ''],
   ),
   plant('LOCK25', 'anybody-is-admin', 'any writer’s lock counts', 'src/sync/locks/access.ts', [
     'adminsIn(one).includes(authority)',
@@ -74,7 +74,7 @@ export const rulePlants = [
     'ERASE3',
     'uploads-while-behind',
     'the old log goes into the new mailbox',
-    'src/space/services/mailbox.ts',
+    'src/space/mailbox/setting.ts',
     [' && gate?.isBehind !== true', ''],
   ),
   plant(

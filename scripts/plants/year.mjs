@@ -1,10 +1,41 @@
 /** Faults between features, as bugs to plant (docs/adr/0010). */
-const MAILBOX = 'src/space/services/mailbox.ts';
+const HANDOVER = 'src/space/mailbox/key-handover.ts';
 const PROMISES = 'src/space/mailbox/promises.ts';
 /** A seed takes seconds, so each test starts its search at one that is known to find the bug. */
 const plant = (name, fromSeed, says, file, ...edits) => ({ name, area: 'year', fromSeed, says, file, edits });
 
+/** An assertion that fails at the start of a service's background work. No `catch` may hide it. */
+const assertionIn = (service, fromSeed, file, opening) =>
+  plant(`assertion-in-${service}`, fromSeed, `an assertion fails in ${service}`, `src/${file}.ts`, [
+    opening,
+    `${opening} if (Date) throw Object.assign(new Error('planted'), { name: 'AssertionError' });`,
+  ]);
+
 export const yearPlants = [
+  assertionIn('mailbox', 0, 'mailbox/exchange', '*compact(): Steps<MailboxFailure | undefined> {'),
+  assertionIn('archive', 0, 'mailbox/archive', '*step(): Steps<boolean> {'),
+  assertionIn('mailbox-files', 1, 'space/mailbox/mailbox-files', 'while (this.#isOn) {'),
+  assertionIn('files', 1, 'space/files/file-driver', 'const { node, store } = running;'),
+  assertionIn(
+    'guest-links',
+    0,
+    'guests/members/service',
+    'async #round(signal: AbortSignal): Promise<void> {',
+  ),
+  assertionIn('locks', 0, 'space/locks/space-locks', 'async #follow(way: LockTransition): Promise<void> {'),
+  assertionIn('codes', 0, 'space/recovery/codes', 'async #writePointers(): Promise<void> {'),
+  assertionIn('person', 0, 'space/recovery/person-sync', 'async #applyIfChanged(): Promise<void> {'),
+  assertionIn('erasure', 13, 'space/erasure/move', 'const { log, merged, stamps } = conversion;'),
+  assertionIn('history', 10, 'space/history/packer', 'async step(): Promise<boolean> {'),
+  assertionIn('group', 0, 'space/services/group', '#join(seat: Seat): void {'),
+  assertionIn('decisions', 0, 'space/services/decisions', 'tick(): void {'),
+  assertionIn('bookings', 0, 'space/services/bookings', '#recordDeciders(): void {'),
+  assertionIn('takeover', 0, 'space/services/takeover', '#replacesOriginal(): boolean {'),
+  assertionIn('names', 0, 'space/services/names', 'flush(): void {'),
+  plant('pointer-moves-early', 12, 'a code leads to the new mailbox before that is filled', HANDOVER, [
+    'this.#phase.pointers : new Set()',
+    'pointers : pointers',
+  ]),
   plant(
     'checkpoint-after-erasing',
     10,
@@ -27,18 +58,21 @@ export const yearPlants = [
     'src/space/history/guest/salvage.ts',
     ["if (note.isFalse || lost !== '')", 'if (false)'],
   ),
-  plant('handover-only-while-on', 26, 'no lock is left in a mailbox that was switched off', MAILBOX, [
+  plant('handover-only-while-on', 26, 'no lock is left in a mailbox that was switched off', HANDOVER, [
     'const earlier = (locks.loaded?.earlierKeys() ?? [])',
-    'const earlier = ((this.#isOn && locks.loaded?.earlierKeys()) || [])',
+    'const earlier = ((setting.isOn && locks.loaded?.earlierKeys()) || [])',
   ]),
   plant('handover-assumed', 5, 'links are said to have ended before the mailbox has the lock', PROMISES, [
     '!isLockPending && !isLockRefused',
     'true',
   ]),
-  plant('overflow-unseen', 536, 'a full mailbox looks complete to the others', MAILBOX, [
-    'exchange?.isIncomplete === true ||',
-    '',
-  ]),
+  plant(
+    'overflow-unseen',
+    536,
+    'a full mailbox looks complete to the others',
+    'src/space/mailbox/status.ts',
+    ['exchange?.isIncomplete === true ||', ''],
+  ),
   plant(
     'parts-not-withdrawn',
     1,

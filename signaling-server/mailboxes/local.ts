@@ -29,6 +29,7 @@ export async function openLocalMailboxes(
   try {
     const mailboxes = await Mailboxes.open(folder, parts);
     return {
+      watchers: mailboxes.watchers,
       serve: async (request, response, address) => {
         if (isLocal(request.socket.remoteAddress, request.headers, request.httpVersion))
           await mailboxes.serve(request, response, address);

@@ -20,15 +20,21 @@ import {
   type Put,
   type Refusal,
   keptDaysHeader,
+  protocolVersion,
+  versionHeader,
 } from '../../src/mailbox/messages.ts';
 import type { MailboxHost, MailboxParts } from '../server.ts';
 import { TokenBuckets } from '../token-buckets.ts';
 import { hashing, MailboxFolder, type StoredPart } from './folder.ts';
+import { deltaOf, digestOf } from '../../src/mailbox/list-delta.ts';
+import { Watchers } from './watchers.ts';
 
 const megabyte = 1024 * 1024;
 const dayMs = 24 * 3_600_000;
 /** What a request costs of an address's rate at least: a listing or a sync is dearer than its bytes. */
 const requestCostMin = 16 * 1024;
+/** How often a fetch lists the folder again because a part has gone while it was being read. */
+const relistsMax = 3;
 
 const statuses: Readonly<Record<Refusal, number>> = {
   malformed: 400,
@@ -62,6 +68,7 @@ export interface Folder extends Omit<MailboxFolder, 'sweep'> {
 }
 
 export class Mailboxes implements MailboxHost {
+  readonly watchers: Watchers;
   readonly #folder: Folder;
   readonly #wallMs: () => number;
   readonly #verify: typeof verifyEd25519;
@@ -77,6 +84,7 @@ export class Mailboxes implements MailboxHost {
 
   constructor(folder: Folder, parts: MailboxParts, wallMs = () => Date.now(), isSigned = verifyEd25519) {
     const { mailboxBytesBurst: burst, mailboxBytesPerSecond: perSecond, addresses } = parts.limits;
+    this.watchers = new Watchers(parts.bus);
     this.#folder = folder;
     this.#parts = parts;
     this.#wallMs = wallMs;
@@ -119,7 +127,8 @@ export class Mailboxes implements MailboxHost {
       'content-length': body.length,
       [fileLimitHeader]: Math.floor(limits.mailboxFileMegabytes * megabyte),
       [keptDaysHeader]: limits.mailboxDays,
-      'access-control-expose-headers': `${fileLimitHeader}, ${keptDaysHeader}`,
+      [versionHeader]: protocolVersion,
+      'access-control-expose-headers': `${fileLimitHeader}, ${keptDaysHeader}, ${versionHeader}`,
     });
     response.end(body);
     await closed;
@@ -164,10 +173,16 @@ export class Mailboxes implements MailboxHost {
     if (!this.#verify(fromHex(value.owner), signedPut(value, id), value.signature))
       return refused('signature');
     if (!mayPut(hashing, value.token, value.owner)) return refused('not-owner');
-    return this.#inTurn(name, () => this.#put(name, value, id, address));
+    const answer = await this.#inTurn(name, () => this.#put(name, value, id, address));
+    if (answer.type === 'stored') {
+      // The uploader pays for each copy of its label, or the server would multiply a flood.
+      const isPaid = spend((value.label?.length ?? 0) * this.watchers.countOf(name));
+      this.watchers.announce(name, { id, label: isPaid ? value.label : undefined });
+    }
+    return answer;
   }
 
-  async #fetch(name: string, fetch: Fetch, spend: Spend): Promise<Answer> {
+  async #fetch(name: string, fetch: Fetch, spend: Spend, relists = 0): Promise<Answer> {
     const listed = await this.#folder.list(name);
     const page = new Set(pageOf(listed, fetch));
     if (!spend([...page].reduce((sum, { size }) => sum + size, 0))) return refused('rate');
@@ -177,8 +192,16 @@ export class Mailboxes implements MailboxHost {
       if (bytes !== undefined) parts.push({ ...part, bytes });
       else if (!page.has(part)) parts.push(part);
     }
+    // Its replacement is missing from this list, which would look complete without those batches.
+    if (parts.length < listed.length && relists < relistsMax)
+      return this.#fetch(name, fetch, spend, relists + 1);
     if (fetch.isVisit && listed.length > 0) await this.#folder.visit(name, this.#wallMs());
-    return { type: 'parts', parts };
+    if (fetch.delta === undefined) return { type: 'parts', parts };
+    return {
+      type: 'parts',
+      parts: deltaOf(parts, fetch.delta.anchors, page),
+      digest: digestOf(hashing, parts),
+    };
   }
 
   async #put(name: string, put: Put, id: string, address: string): Promise<Answer> {

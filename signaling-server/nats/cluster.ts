@@ -28,6 +28,7 @@ export function natsCluster(
   };
   let renewing: NodeJS.Timeout | undefined;
   return {
+    bus,
     open() {
       renewing = setInterval(renew, Math.min(250, rosterEveryMs / 4)).unref();
       bus.open();

@@ -37,7 +37,7 @@ export const vaultPieceBytesMax = 128 * 1024;
 export const vaultFormerKeysMax = 8;
 /** One part in a mailbox: the largest batch fits, and a request stays below nginx's default of 1 MiB. */
 export const mailboxPartBytesMax = 768 * 1024;
-/** Parts in one mailbox. Every fetch lists them all, at some 50 bytes each. */
+/** Parts in one mailbox. A device's first fetch lists them all, at some 50 bytes each. */
 export const mailboxPartsMax = 4096;
 /** The room that a mailbox reserves for each uploader's lock part: the longest lock fits. */
 export const mailboxLockBytesMax = 48 * 1024;

@@ -3,7 +3,7 @@ import type { ReplicaId } from '../base/ids.ts';
 import type { System } from '../space/runtime/platform.ts';
 import type { Space } from '../space/space.ts';
 
-export interface Environment extends System {
+export interface Environment extends Omit<System, 'reportError'> {
   readonly spaceId: string;
   readonly deviceKey: Uint8Array;
   readonly isReader: boolean;

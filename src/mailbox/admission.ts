@@ -62,9 +62,10 @@ export function admit<P extends Part>(parts: readonly P[], put: Put, id: string,
 }
 
 /** The parts whose bytes go into the answer: locks first, then the oldest, while there is room. */
-export function pageOf<P extends Part>(parts: readonly P[], { known, wantsBytes }: Fetch): P[] {
+export function pageOf<P extends Part>(parts: readonly P[], { known, wantsBytes, delta }: Fetch): P[] {
   const has = new Set(known);
-  const wanted = wantsBytes ? parts.filter(({ id }) => !has.has(id)) : [];
+  const named = new Set(delta?.wanted);
+  const wanted = parts.filter(({ id }) => named.has(id) || (wantsBytes && !has.has(id)));
   let left = mailboxPageBytesMax;
   return wanted.sort((a, b) => Number(b.isLock) - Number(a.isLock)).filter(({ size }) => (left -= size) >= 0);
 }

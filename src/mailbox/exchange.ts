@@ -17,15 +17,20 @@ import { inCausalOrder, runsOf, countIn, joinRuns } from './coverage.ts';
 import { EarlyStart } from './early-start.ts';
 import { Inventory, type Unsettled, claimsOf } from './inventory.ts';
 import type { MailboxKeys } from './keys.ts';
-import { type Summary, decodeListing, mayBeListing } from './listing.ts';
+import { type PartKind, type Summary, decodeListing, mayBeListing } from './listing.ts';
 import { partIdOf, type Part } from './messages.ts';
 import { failureOf, isFull, openPart, putPart, type Content, contentOf, runsOfAll } from './parts.ts';
 import { wait, type Log, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
 import { rangesOf } from '../sync/packs/key.ts';
 import { Uploader, partBytesTarget } from './uploader.ts';
+import { openLabel } from './label.ts';
 
 /** A device merges its small parts when it has this many. */
 export const compactAtParts = 16;
+/** An upload takes in up to this much of its owner's earlier parts. A slow line sends that in under a second. */
+const absorbedBytesMax = 16 * 1024;
+/** More new batches than this are a part of their own. */
+const absorbingBatchesMax = 128;
 const refusalsMax = 3;
 /** Merging reads a part's batches, and older ones than this are not in memory. */
 const mergedBatchesMax = 1024;
@@ -42,6 +47,8 @@ export class Exchange {
   readonly #earlyStart: EarlyStart;
   /** By part: what a device had when the mailbox refused its upload for lack of room (MAIL13). */
   readonly #overflows = new Map<string, { readonly device: string; readonly clock: ReadonlyVectorClock }>();
+  /** After a failure the next upload is as small as it can be: the line may break off large ones. */
+  #hasUploadFailed = false;
 
   /** `noted`: the `summaries` of an earlier exchange. The log must have been read from its disk. */
   constructor(ports: MailboxPorts, log: Log, keys: MailboxKeys, noted: Iterable<[string, Summary]> = []) {
@@ -78,6 +85,16 @@ export class Exchange {
 
   // ── Fetching ──────────────────────────────────────────────────────────────────────────────────────────────
 
+  *hearLabel(id: string, label: Uint8Array): Steps<void> {
+    if (!this.isNews(id)) return;
+    const summary = yield* openLabel(this.#ports, this.#keys, id, label);
+    if (summary !== undefined) this.#inventory.addLabel(id, summary);
+  }
+  /** Whether an announced part may hold something that this device lacks. */
+  isNews(id: string): boolean {
+    return !this.#inventory.summaries.has(id) && !this.#inventory.coveredLabels().has(id);
+  }
+
   *fetch(isVisit: boolean): Steps<MailboxFailure | undefined> {
     const failure = yield* this.#fetchPages(isVisit);
     if (this.#lockRecords.length === 0) return failure;
@@ -102,7 +119,7 @@ export class Exchange {
     const isUnread = ({ id }: Part): boolean => !inventory.summaries.has(id) && !damaged.has(id);
     // Where most parts may be needless, the first request is for the list alone.
     let wantsBytes = inventory.summaries.size > 0 && this.#ports.history?.() === undefined;
-    let known = [...inventory.summaries.keys()];
+    let known = [...inventory.summaries.keys(), ...inventory.coveredLabels().keys()];
     for (let page = 0; page < mailboxPartsMax; page++) {
       const reply = yield* wait(this.#ports.request({ type: 'fetch', token, isVisit, wantsBytes, known }));
       if (reply.type !== 'parts') return failureOf(reply);
@@ -243,7 +260,8 @@ export class Exchange {
           batches => uploader.itemsOf(chosen(batches), true),
           'packs',
         )
-      : yield* uploader.putAll(lacking, batches => uploader.itemsOf(chosen(batches)));
+      : yield* this.#putSingles(lacking, chosen);
+    this.#hasUploadFailed = failure !== undefined;
     // A first part reserves the room for a lock.
     if (failure === undefined && (yield* uploader.ownParts()).length === 0)
       failure = yield* uploader.put([], []);
@@ -252,6 +270,25 @@ export class Exchange {
     if (yield* this.archive.makeRoom()) return yield* this.upload(upTo);
     yield* this.#noteOverflow();
     return failure;
+  }
+
+  /** A few new batches replace this device's small parts, so that a writer leaves few parts behind (MAIL7). */
+  *#putSingles(
+    places: Uint32Array,
+    chosen: (batches: Batch[]) => Batch[],
+  ): Steps<MailboxFailure | undefined> {
+    const uploader = this.#uploader;
+    if (places.length > 0 && places.length <= absorbingBatchesMax && !this.#hasUploadFailed) {
+      const absorbed = fitting(yield* this.#smallParts('singles'), absorbedBytesMax);
+      const earlier = yield* this.#contentsOf(absorbed, false);
+      const added = uploader.itemsOf(chosen(yield* this.#readAll([...places]))).map(contentOf);
+      const contents = [...(earlier ?? []), ...added];
+      const isSmall =
+        sizeOf(contents) <= 3 * absorbedBytesMax && !contents.some(({ bytes }) => isPack(bytes));
+      if (earlier !== undefined && added.length > 0 && isSmall)
+        return yield* uploader.put(contents, absorbed);
+    }
+    return yield* uploader.putAll(places, batches => uploader.itemsOf(chosen(batches)));
   }
 
   /** The note is a lock part without batches, since a full mailbox still has room for that. */
@@ -282,29 +319,33 @@ export class Exchange {
    * could each drop a batch because the other has it.
    */
   *compact(): Steps<MailboxFailure | undefined> {
-    const inventory = this.#inventory;
-    const own = (yield* this.#uploader.ownParts())
-      .filter(part => inventory.isSettled(part) && part.size < partBytesTarget / 2)
-      .filter(part => countIn(inventory.runsOf(part)) < mergedBatchesMax)
-      .sort((a, b) => a.size - b.size);
     for (const kind of ['singles', 'packs'] as const) {
-      const small = own.filter(part => inventory.kindOf(part) === kind);
+      const small = yield* this.#smallParts(kind);
       if (small.length < compactAtParts) continue;
-      let left = partBytesTarget;
-      const merged = small.filter(({ size }) => (left -= size) >= 0);
-      const places = inventory.coverage(merged).places();
-      const isStored = (places.at(-1) ?? -1) < inventory.batchLog.firstBeyond(this.#log.durableClock);
-      const contents = this.#uploader
-        .itemsOf(yield* this.#readAll([...places]), kind === 'packs')
-        .map(contentOf);
-      if (
-        isStored &&
-        countIn(runsOfAll(contents)) === places.length &&
-        sizeOf(contents) <= 2 * partBytesTarget
-      )
+      const merged = fitting(small, partBytesTarget);
+      const contents = yield* this.#contentsOf(merged, kind === 'packs');
+      if (contents !== undefined && sizeOf(contents) <= 2 * partBytesTarget)
         return yield* this.#uploader.put(contents, merged, kind === 'packs' ? kind : undefined);
     }
     return undefined;
+  }
+
+  /** Those of this device that can be merged, the smallest first. */
+  *#smallParts(kind: PartKind): Steps<Part[]> {
+    const inventory = this.#inventory;
+    return (yield* this.#uploader.ownParts())
+      .filter(part => inventory.isSettled(part) && inventory.kindOf(part) === kind)
+      .filter(part => part.size < partBytesTarget / 2 && countIn(inventory.runsOf(part)) < mergedBatchesMax)
+      .sort((a, b) => a.size - b.size);
+  }
+
+  /** Every batch of these parts, from the log. Undefined if the disk lacks one. */
+  *#contentsOf(parts: readonly Part[], packs: boolean): Steps<Content[] | undefined> {
+    const inventory = this.#inventory;
+    const places = inventory.coverage(parts).places();
+    const isStored = (places.at(-1) ?? -1) < inventory.batchLog.firstBeyond(this.#log.durableClock);
+    const contents = this.#uploader.itemsOf(yield* this.#readAll([...places]), packs).map(contentOf);
+    return isStored && countIn(runsOfAll(contents)) === places.length ? contents : undefined;
   }
 
   /** For the batches of a few parts. Lost ones are left out. */
@@ -333,3 +374,9 @@ function isWithin(clock: ReadonlyVectorClock, batch: Batch): boolean {
 }
 
 const sizeOf = (items: readonly Content[]): number => items.reduce((sum, { bytes }) => sum + bytes.length, 0);
+
+/** The first of `parts`, up to `bytesMax` in all. */
+function fitting(parts: readonly Part[], bytesMax: number): Part[] {
+  let left = bytesMax;
+  return parts.filter(({ size }) => (left -= size) >= 0);
+}

@@ -2,13 +2,18 @@
  * Leaves the current locks in the mailboxes of earlier keys, and withdraws this device's other parts
  * there (MAIL10). Doing that once is not enough: the host may lose a mailbox at any time, and a device
  * that lacks the lock would then fill it again, for a removed member to read.
+ *
+ * Doing it at each opening costs a request and an upload for every lock ever made. So the device notes where it has
+ * finished, renews each of those in time, and otherwise checks a sample: a host loses its mailboxes together.
  */
 import { mailboxLockBytesMax } from '../base/limits.ts';
 import { mailboxKeysOf, type MailboxKeys } from './keys.ts';
 import { failureOf, isFull, openPart, putPart } from './parts.ts';
-import { wait, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
+import { wait, type Later, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
 import { FileParts } from './file-parts.ts';
 import type { Part } from './messages.ts';
+import type { Clock, Random } from '../base/ports.ts';
+import { toHex, utf8 } from '../base/bytes.ts';
 
 export interface EarlierKey {
   readonly storageKey: Uint8Array;
@@ -26,60 +31,119 @@ export interface Withdrawal {
   readonly keptFiles: ReadonlySet<string>;
 }
 
+/** What a device knows of one earlier mailbox. */
+export interface EarlierMailbox {
+  /** Of the records that it has left there, or would have. */
+  readonly digest: string;
+  /** When it last left or renewed the lock, or found that none is needed. By the wall clock. */
+  readonly refreshedMs: number;
+  /** `needless`: nobody is expected, and the mailbox holds no changes or has an earlier lock. */
+  readonly lock: 'left' | 'needless';
+  /** Of this device's changes and files. `unchecked`: it has no changes there, and has not looked for files. */
+  readonly own: 'kept' | 'unchecked' | 'withdrawn';
+  /** It holds changes which only their absent uploaders can withdraw. */
+  readonly hasLeftovers: boolean;
+}
+
+export interface HandoverPorts extends MailboxPorts {
+  readonly clock: Clock;
+  readonly random: Random;
+  keptDays(): number;
+  /** By the mailbox's name. */
+  readonly notes: {
+    earlierMailboxes(): Later<[string, EarlierMailbox][]>;
+    storeEarlierMailboxes(mailboxes: [string, EarlierMailbox][]): Later<unknown>;
+  };
+}
+
+type Target = EarlierKey & { readonly keys: MailboxKeys };
+
 /** What a lock part needs beside its batches, with room for their clocks. */
 const lockOverheadBytes = 4096;
+/** A lock is renewed after this share of the time for which the host keeps it. */
+const renewedAtShare = 0.1;
+const dayMs = 24 * 3_600_000;
 
 export class Handover {
   /** `refused`: a mailbox has no room for the lock. */
   state: 'pending' | 'done' | 'refused' = 'pending';
-  readonly #ports: MailboxPorts;
-  /** The mailboxes into which this opening has put the lock, which also postpones their expiry. */
-  readonly #refreshed = new Set<string>();
-  /** The mailboxes that hold changes which only their absent uploaders can withdraw. */
-  readonly #withLeftovers = new Set<string>();
-  /** The mailboxes in which this device still has changes or files. */
-  readonly #withOwn = new Set<string>();
-  /** The mailboxes that are known to hold no file of this device. */
-  readonly #withoutFiles = new Set<string>();
+  readonly #ports: HandoverPorts;
+  /** By name. A mailbox without an entry is not known to have the lock. */
+  readonly #known = new Map<string, EarlierMailbox>();
   readonly #readLocks = new Set<string>();
-  /** Each mailbox has been searched for files that an earlier opening had to keep. */
-  #hasWithdrawn = false;
+  /** Of the records, as of the last run. */
+  #digest: string | undefined;
 
-  constructor(ports: MailboxPorts) {
+  constructor(ports: HandoverPorts) {
     this.#ports = ports;
   }
 
   get isFinished(): boolean {
-    return this.state === 'done' && this.#hasWithdrawn && !this.keepsOwn;
+    return this.state === 'done' && [...this.#known.values()].every(({ own }) => own === 'withdrawn');
   }
-
   get keepsOwn(): boolean {
-    return this.#withOwn.size > 0;
+    return [...this.#known.values()].some(({ own }) => own === 'kept');
   }
-
   get hasLeftovers(): boolean {
-    return this.#withLeftovers.size > 0;
+    return [...this.#known.values()].some(({ hasLeftovers }) => hasLeftovers);
   }
 
-  /**
-   * `earlier`: the latest first. Unless `checksAll`, one mailbox stands for all once they have the lock:
-   * a host that loses its folder loses them together.
-   */
-  *run(earlier: readonly EarlierKey[], checksAll: boolean, withdrawal?: Withdrawal): Steps<void> {
-    if (this.state === 'done' && !checksAll && (withdrawal === undefined || this.isFinished)) {
-      const sample = earlier.find(({ isExpected }) => isExpected);
-      if (sample === undefined || (yield* this.#leaveIn(sample, withdrawal)) === 'unchanged') return;
+  /** `earlier`: the latest first, all with the same records in some order. `isInDoubt`: takes a larger sample. */
+  *run(earlier: readonly EarlierKey[], isInDoubt: boolean, withdrawal?: Withdrawal): Steps<void> {
+    if (earlier[0] === undefined) {
+      this.state = 'done';
+      return;
     }
-    let isRefused = false;
-    for (const key of earlier) {
-      const outcome = yield* this.#leaveIn(key, withdrawal);
-      if (outcome === 'unchanged' || outcome === 'stored') continue;
-      isRefused = isFull(outcome) || outcome === 'too-large';
-      this.state = isRefused ? 'refused' : 'pending';
-      if (!isRefused) return;
+    const { crypto, notes } = this.#ports;
+    const targets = earlier.map(key => ({ ...key, keys: mailboxKeysOf(crypto, key.storageKey) }));
+    yield* this.#recall(targets, earlier[0].records);
+    const sample = this.#sampleOf(targets, isInDoubt);
+    const due = targets.filter(target => sample.includes(target) || this.#isDue(target, withdrawal));
+    let state: Handover['state'] = 'done';
+    for (const target of due) {
+      const failure = yield* this.#visit(target, withdrawal);
+      if (failure === 'lost') {
+        yield* this.#forgetAll();
+        yield* this.run(earlier, isInDoubt, withdrawal);
+        return;
+      }
+      if (failure === undefined) continue;
+      state = isFull(failure) || failure === 'too-large' ? 'refused' : 'pending';
+      if (state === 'pending') break;
     }
-    if (!isRefused) this.state = 'done';
-    this.#hasWithdrawn ||= withdrawal !== undefined;
+    this.state = state;
+    yield* wait(notes.storeEarlierMailboxes([...this.#known].filter(([, { own }]) => own === 'withdrawn')));
+  }
+
+  /** Takes over the notes that are about these records. Records that come later are left at the next opening. */
+  *#recall(targets: readonly Target[], records: readonly Uint8Array[]): Steps<void> {
+    const { crypto, notes } = this.#ports;
+    const hashes = records.map(record => toHex(crypto.sha256(record))).sort();
+    const digest = toHex(crypto.sha256(utf8(hashes.join())));
+    const noted = new Map(this.#digest === undefined ? yield* wait(notes.earlierMailboxes()) : []);
+    this.#digest = digest;
+    for (const { keys } of targets) {
+      const mailbox = noted.get(keys.name);
+      if (mailbox?.digest === digest) this.#known.set(keys.name, mailbox);
+    }
+  }
+
+  /** The oldest mailbox is where another admin leaves a lock, however long it was away (LOCK28). */
+  #sampleOf(targets: readonly Target[], isInDoubt: boolean): (Target | undefined)[] {
+    const expected = targets.find(({ isExpected }) => isExpected);
+    if (!isInDoubt) return [expected];
+    return [expected, targets[0], targets.at(-1), targets[this.#ports.random.below(targets.length)]];
+  }
+
+  #isDue({ keys, isExpected }: Target, withdrawal: Withdrawal | undefined): boolean {
+    const known = this.#known.get(keys.name);
+    if (known === undefined || this.#isStale(known) || (isExpected && known.lock !== 'left')) return true;
+    return withdrawal !== undefined && known.own !== 'withdrawn';
+  }
+  /** Also if the clock has been set back. */
+  #isStale({ refreshedMs }: EarlierMailbox): boolean {
+    const ageMs = this.#ports.clock.wallMs() - refreshedMs;
+    return !(ageMs >= 0 && ageMs < renewedAtShare * this.#ports.keptDays() * dayMs);
   }
 
   *#hearLocks(keys: MailboxKeys, parts: readonly Part[]): Steps<void> {
@@ -97,47 +161,67 @@ export class Handover {
     if (records.length > 0) yield* wait(this.#ports.hearLocks(records));
   }
 
-  *#leaveIn(
-    { storageKey, records, isExpected, mayHaveRivals }: EarlierKey,
+  /** `lost`: it needs a lock, although the notes say that it does not. */
+  *#visit(
+    { keys, records, isExpected, mayHaveRivals }: Target,
     withdrawal: Withdrawal | undefined,
-  ): Steps<MailboxFailure | 'unchanged' | 'stored'> {
+  ): Steps<MailboxFailure | 'lost' | undefined> {
     const ports = this.#ports;
-    const keys = mailboxKeysOf(ports.crypto, storageKey);
     const { name, token } = keys;
+    const known = this.#known.get(name);
+    // A visit postpones the expiry, so renewing a lock needs no upload.
+    const isRenewal = known !== undefined && this.#isStale(known);
     const reply = yield* wait(
-      ports.request({ type: 'fetch', token, isVisit: false, wantsBytes: false, known: [] }),
+      ports.request({ type: 'fetch', token, isVisit: isRenewal && isExpected, wantsBytes: false, known: [] }),
     );
     if (reply.type !== 'parts') return failureOf(reply);
     if (mayHaveRivals) yield* this.#hearLocks(keys, reply.parts);
+
     const data = reply.parts.filter(({ isLock }) => !isLock);
-    this.#withLeftovers.delete(name);
-    if (data.length === 0 && !isExpected && !this.#withOwn.has(name)) return 'unchanged';
-    const { owner } = yield* wait(ports.uploadKey(name));
-    if (data.some(part => part.owner !== owner)) this.#withLeftovers.add(name);
+    const isNeeded = isExpected || data.length > 0 || known?.own === 'kept';
+    const owner = isNeeded ? (yield* wait(ports.uploadKey(name))).owner : undefined;
     const own = reply.parts.filter(part => part.owner === owner);
     const hasChanges = own.some(({ isLock }) => !isLock);
-    if (hasChanges) this.#withOwn.add(name);
-    const hasLock =
-      own.some(({ isLock }) => isLock) && (this.#refreshed.has(name) || !(isExpected || hasChanges));
-    const isDue = !hasLock || (hasChanges && withdrawal !== undefined);
-    const replaces = withdrawal === undefined ? [] : own.map(({ id }) => id);
+    const hasLock = own.some(({ isLock }) => isLock);
+    if (isNeeded && !hasLock && known !== undefined) return 'lost';
+    const isLeft = known?.lock === 'left' && hasLock;
+    // Any lock keeps a guest out. Only a member needs the latest.
+    const needsLatest = isExpected || hasChanges || (isNeeded && !hasLock);
+    const isPutDue = (needsLatest && !isLeft) || (hasChanges && withdrawal !== undefined);
+
+    let held: EarlierMailbox['own'] = hasChanges ? 'kept' : (known?.own ?? 'unchecked');
+    if (!isNeeded) held = 'withdrawn';
     // Files go first: the changes that are left show a later opening that this mailbox is not finished.
-    const failure =
-      (withdrawal && (yield* this.#withdrawFiles(keys, withdrawal))) ??
-      (isDue ? yield* this.#putLock(keys, records, replaces) : undefined);
-    if (failure !== undefined) return failure;
-    if (withdrawal !== undefined && this.#withoutFiles.has(name)) this.#withOwn.delete(name);
-    return isDue ? 'stored' : 'unchanged';
+    if (withdrawal !== undefined && held !== 'withdrawn') {
+      const files = new FileParts(ports, keys);
+      const failure = yield* files.withdraw(withdrawal.keptFiles);
+      if (failure !== undefined) return failure;
+      held = [...withdrawal.keptFiles].some(id => files.listed.has(id)) ? 'kept' : 'withdrawn';
+    }
+    if (isPutDue) {
+      const failure = yield* this.#putLock(
+        keys,
+        records,
+        withdrawal === undefined ? [] : own.map(({ id }) => id),
+      );
+      if (failure !== undefined) return failure;
+    }
+    const unchanged = isPutDue ? undefined : known;
+    this.#known.set(name, {
+      digest: unchanged?.digest ?? this.#digest ?? '',
+      refreshedMs: unchanged === undefined || isRenewal ? ports.clock.wallMs() : unchanged.refreshedMs,
+      lock: needsLatest ? 'left' : 'needless',
+      own: held,
+      hasLeftovers: data.some(part => part.owner !== owner),
+    });
+    return undefined;
   }
 
-  *#withdrawFiles(keys: MailboxKeys, { keptFiles }: Withdrawal): Steps<MailboxFailure | undefined> {
-    if (this.#withoutFiles.has(keys.name)) return undefined;
-    const files = new FileParts(this.#ports, keys);
-    const failure = yield* files.withdraw(keptFiles);
-    if (failure !== undefined || [...keptFiles].some(id => files.listed.has(id)))
-      this.#withOwn.add(keys.name);
-    else this.#withoutFiles.add(keys.name);
-    return failure;
+  /** The notes go before any lock is put back. Otherwise a crash would leave a sample that hides the other losses. */
+  *#forgetAll(): Steps<void> {
+    this.state = 'pending';
+    this.#known.clear();
+    yield* wait(this.#ports.notes.storeEarlierMailboxes([]));
   }
 
   *#putLock(
@@ -149,7 +233,6 @@ export class Handover {
     const fitting = records.filter(({ length }) => (left -= length) >= 0).map(bytes => ({ bytes, runs: [] }));
     const put = yield* putPart(this.#ports, keys, fitting, { isLock: true, replaces, seenLocks: [] });
     if (typeof put === 'string') return put;
-    this.#refreshed.add(keys.name);
     this.#readLocks.add(put.id);
     return undefined;
   }

@@ -9,6 +9,8 @@ import type { Log } from './ports.ts';
 
 /** A batch outside a pack has more bytes than this. */
 const singleBytesMin = 128;
+/** Labels wait for the next fetch, and a class uploads fewer parts than this in between. */
+const labelsMax = 256;
 
 /** A part of which some batches are not in the log. */
 export interface Unsettled {
@@ -33,6 +35,8 @@ export class Inventory {
   /** This device's key, in hex. */
   readonly device: string;
   readonly #log: Log;
+  /** By part, the oldest first: verified labels of parts that no fetch has listed yet. */
+  readonly #labels = new Map<string, Summary>();
 
   constructor(log: Log, device: string, noted: Iterable<[string, Summary]>) {
     this.#log = log;
@@ -90,13 +94,28 @@ export class Inventory {
     return this.reliableParts('listing').flatMap(({ id }) => this.listings.get(id) ?? []);
   }
 
+  addLabel(id: string, summary: Summary): void {
+    this.#labels.set(id, summary);
+    for (const oldest of [...this.#labels.keys()].slice(0, -labelsMax)) this.#labels.delete(oldest);
+  }
+  /** By part: the labels by which a writer says that a part holds only batches that the log has (MAIL26). */
+  coveredLabels(): Map<string, Summary> {
+    return new Map(
+      [...this.#labels].filter(
+        ([, { device, kind, runs }]) =>
+          kind !== 'listing' && this.isWriter(device) && runs.every(run => isLogged(this.#log, run)),
+      ),
+    );
+  }
+
   /** Takes a writer's word for the parts whose batches the log has already (MAIL17). */
   believeListings(): void {
-    const claims = claimsOf(this.writersListings());
+    const claims = new Map([...this.coveredLabels(), ...claimsOf(this.writersListings())]);
     for (const part of this.parts) {
       const claim =
         part.isLock || mayBeListing(part) || this.summaries.has(part.id) ? undefined : claims.get(part.id);
       if (claim?.runs.every(run => isLogged(this.#log, run)) === true) this.summaries.set(part.id, claim);
+      if (this.summaries.has(part.id)) this.#labels.delete(part.id);
     }
   }
 

@@ -13,20 +13,26 @@ import {
 } from '../base/limits.ts';
 import type { Crypto } from '../base/ports.ts';
 
-const version = 1;
+/** The latest that this code speaks. A message has version 1 unless it needs more. */
+export const protocolVersion = 2;
+export const digestBytes = 16;
+/** Room for the runs of some seventy logs. */
+export const labelBytesMax = 4096;
 const keyBytes = 32;
 const partIdBytes = 16;
 const signatureBytes = 64;
 /** Each uploader may have a lock part beside the others. */
 const listedMax = 2 * mailboxPartsMax;
 
-export const requestBytesMax = mailboxPartBytesMax + listedMax * partIdBytes + 256;
+export const requestBytesMax = mailboxPartBytesMax + listedMax * partIdBytes + labelBytesMax + 256;
 export const answerBytesMax = mailboxPageBytesMax + listedMax * 64;
 
 /** The HTTP header with the host's limit for one attached file, in bytes. */
 export const fileLimitHeader = 'peerloom-file-limit';
 /** For how many days after the last visit the host keeps a mailbox. */
 export const keptDaysHeader = 'peerloom-mailbox-days';
+/** The host's `protocolVersion`. Hosts of version 1 do not send it. */
+export const versionHeader = 'peerloom-mailbox-version';
 
 /** A part as the host lists it. */
 export interface Part {
@@ -48,6 +54,8 @@ export interface Fetch {
   readonly wantsBytes: boolean;
   /** Parts that need not be sent. */
   readonly known: readonly string[];
+  /** Version 2, in place of the last two: asks for a delta (list-delta.ts), with the bytes of `wanted`. */
+  readonly delta?: { readonly anchors: readonly string[]; readonly wanted: readonly string[] };
 }
 
 export interface Put {
@@ -62,6 +70,8 @@ export interface Put {
   readonly bytes: Uint8Array;
   /** By `owner`, over `signedPut`. */
   readonly signature: Uint8Array;
+  /** Version 2: for the announcement of this part (label.ts). */
+  readonly label?: Uint8Array | undefined;
 }
 
 export type Request = Fetch | Put;
@@ -83,7 +93,12 @@ export type Refusal = (typeof refusals)[number];
 
 export type Answer =
   /** Every part, oldest first; some with their bytes. A mailbox that does not exist has none. */
-  | { readonly type: 'parts'; readonly parts: readonly (Part & { readonly bytes?: Uint8Array })[] }
+  | {
+      readonly type: 'parts';
+      readonly parts: readonly (Part & { readonly bytes?: Uint8Array })[];
+      /** Version 2: `parts` is a delta, and this is the digest of the whole list. */
+      readonly digest?: string;
+    }
   /** The part is on the host's disk. */
   | { readonly type: 'stored' }
   | { readonly type: 'refused'; readonly reason: Refusal };
@@ -111,25 +126,49 @@ const readIds = (reader: Reader): string[] =>
   Array.from({ length: reader.varUint(listedMax) }, () => reader.id(partIdBytes));
 const readFlag = (reader: Reader): boolean => reader.varUint(1) === 1;
 
+function readVersion(reader: Reader): number {
+  const version = reader.byte();
+  return version >= 1 && version <= protocolVersion ? version : reader.fail('another version');
+}
+
 export function encodeRequest(request: Request): Uint8Array<ArrayBuffer> {
-  const writer = new Writer().byte(version);
+  const writer = new Writer();
   if (request.type === 'fetch') {
-    writer.byte(0).bytes(request.token).byte(Number(request.isVisit)).byte(Number(request.wantsBytes));
-    return writeIds(writer, request.known).finish();
+    const { delta } = request;
+    writer
+      .byte(delta ? 2 : 1)
+      .byte(0)
+      .bytes(request.token)
+      .byte(Number(request.isVisit));
+    if (delta) return writeIds(writeIds(writer, delta.anchors), delta.wanted).finish();
+    return writeIds(writer.byte(Number(request.wantsBytes)), request.known).finish();
   }
-  writer.byte(1).bytes(request.token).id(request.owner).byte(Number(request.isLock));
+  writer
+    .byte(request.label ? 2 : 1)
+    .byte(1)
+    .bytes(request.token)
+    .id(request.owner)
+    .byte(Number(request.isLock));
   writeIds(writeIds(writer, request.replaces), request.seenLocks);
-  return writer.varBytes(request.bytes).bytes(request.signature).finish();
+  writer.varBytes(request.bytes).bytes(request.signature);
+  if (request.label) writer.varBytes(request.label);
+  return writer.finish();
 }
 
 export function decodeRequest(bytes: Uint8Array): Decoded<Request> {
   return decode(bytes, (reader: Reader): Request => {
-    if (reader.byte() !== version) reader.fail('another version');
+    const version = readVersion(reader);
     const isPut = readFlag(reader);
     const token = reader.bytes(keyBytes);
     if (!isPut) {
-      const [isVisit, wantsBytes] = [readFlag(reader), readFlag(reader)];
-      return { type: 'fetch', token, isVisit, wantsBytes, known: readIds(reader) };
+      const fetch = { type: 'fetch', token, isVisit: readFlag(reader) } as const;
+      if (version === 1) return { ...fetch, wantsBytes: readFlag(reader), known: readIds(reader) };
+      return {
+        ...fetch,
+        wantsBytes: false,
+        known: [],
+        delta: { anchors: readIds(reader), wanted: readIds(reader) },
+      };
     }
     const [owner, isLock] = [reader.id(keyBytes), readFlag(reader)];
     return {
@@ -141,12 +180,13 @@ export function decodeRequest(bytes: Uint8Array): Decoded<Request> {
       seenLocks: readIds(reader),
       bytes: reader.varBytes(isLock ? mailboxLockBytesMax : mailboxPartBytesMax),
       signature: reader.bytes(signatureBytes),
+      ...(version > 1 && { label: reader.varBytes(labelBytesMax) }),
     };
   });
 }
 
 export function encodeAnswer(answer: Answer): Uint8Array<ArrayBuffer> {
-  const writer = new Writer().byte(version);
+  const writer = new Writer().byte('digest' in answer ? 2 : 1);
   switch (answer.type) {
     case 'parts':
       writer.byte(0).varUint(answer.parts.length);
@@ -155,6 +195,7 @@ export function encodeAnswer(answer: Answer): Uint8Array<ArrayBuffer> {
         writer.byte(Number(bytes !== undefined));
         if (bytes !== undefined) writer.varBytes(bytes);
       }
+      if (answer.digest !== undefined) writer.id(answer.digest);
       return writer.finish();
     case 'stored':
       return writer.byte(1).finish();
@@ -168,7 +209,7 @@ export function encodeAnswer(answer: Answer): Uint8Array<ArrayBuffer> {
 /** The parts are views into `bytes`. */
 export function decodeAnswer(bytes: Uint8Array): Decoded<Answer> {
   return decode(bytes, (reader: Reader): Answer => {
-    if (reader.byte() !== version) reader.fail('another version');
+    const version = readVersion(reader);
     const type = reader.varUint(2);
     if (type === 1) return { type: 'stored' };
     if (type === 2) return { type: 'refused', reason: refusals[reader.byte()] ?? 'malformed' };
@@ -179,6 +220,6 @@ export function decodeAnswer(bytes: Uint8Array): Decoded<Answer> {
       size: reader.varUint(mailboxPartBytesMax),
       ...(readFlag(reader) && { bytes: reader.varBytes(mailboxPartBytesMax) }),
     }));
-    return { type: 'parts', parts };
+    return { type: 'parts', parts, ...(version > 1 && { digest: reader.id(digestBytes) }) };
   });
 }

@@ -8,6 +8,8 @@ import { maskDeviceKey, vouchedMessage, voucherBytes, type MailboxKeys } from '.
 import { partIdOf, signedPut, type Part, type Put } from './messages.ts';
 import { wait, type MailboxFailure, type MailboxPorts, type Reply, type Steps } from './ports.ts';
 import type { Item } from '../sync/packs/items.ts';
+import { sealLabel } from './label.ts';
+import type { Summary } from './listing.ts';
 
 export const failureOf = (reply: Reply): MailboxFailure =>
   reply.type === 'refused' ? reply.reason : 'malformed';
@@ -29,12 +31,17 @@ export const contentOf = (item: Batch | Item): Content => ({
 export const runsOfAll = (contents: readonly Content[]): Run[] =>
   joinRuns(contents.flatMap(({ runs }) => runs));
 
+interface Terms extends Pick<Put, 'isLock' | 'replaces' | 'seenLocks'> {
+  /** What the part's label says, if it gets one. */
+  readonly summary?: Summary;
+}
+
 /** Returns the part once the host has it, padded to a multiple of `sizeUnit`. `clock`: only for an overflow note. */
 export function* putPart(
   ports: MailboxPorts,
   keys: MailboxKeys,
   items: readonly (Batch | Content)[],
-  { sizeUnit = 1, ...terms }: Pick<Put, 'isLock' | 'replaces' | 'seenLocks'> & { readonly sizeUnit?: number },
+  { sizeUnit = 1, ...terms }: Terms & { readonly sizeUnit?: number },
   clock?: ReadonlyVectorClock,
 ): Steps<Part | MailboxFailure> {
   const { crypto, spaceId, deviceKey } = ports;
@@ -66,14 +73,15 @@ export function* putBytes(
   ports: MailboxPorts,
   keys: MailboxKeys,
   bytes: Uint8Array,
-  terms: Pick<Put, 'isLock' | 'replaces' | 'seenLocks'>,
+  { summary, ...terms }: Terms,
 ): Steps<Part | MailboxFailure> {
   const key = yield* wait(ports.uploadKey(keys.name));
   const { owner } = key;
   const id = partIdOf(ports.crypto, owner, bytes);
   const put = { type: 'put', token: keys.token, owner, bytes, ...terms } as const;
   const signature = yield* wait(key.sign(signedPut(put, id)));
-  const reply = yield* wait(ports.request({ ...put, signature }));
+  const label = summary && (yield* sealLabel(ports, keys, id, summary));
+  const reply = yield* wait(ports.request({ ...put, signature, label }));
   return reply.type === 'stored' ? { id, owner, isLock: terms.isLock, size: bytes.length } : failureOf(reply);
 }
 

@@ -25,9 +25,9 @@ export function* wait<T>(value: Later<T>): Steps<T> {
 /** `not-offered`: the server keeps no mailboxes. `locked`: a lock has replaced the key of this one. */
 export type MailboxFailure = Refusal | 'unreachable' | 'not-offered' | 'locked';
 
-/** `fileBytesMax`: the host's limit for one attached file, if it names one. `keptDays`: as `keptDaysHeader`. */
+/** An answer comes with the host's headers: `fileLimitHeader`, `keptDaysHeader` and `versionHeader`. */
 export type Reply =
-  | (Answer & { readonly fileBytesMax?: number; readonly keptDays?: number })
+  | (Answer & { readonly fileBytesMax?: number; readonly keptDays?: number; readonly hostVersion?: number })
   | { readonly type: 'refused'; readonly reason: MailboxFailure };
 
 /** What an exchange reads of a `Replica`. */

@@ -79,14 +79,16 @@ export class Uploader {
     );
     const replaces = replaced.map(({ id }) => id);
     const sizeUnit = kind === 'listing' ? listingSizeUnit : 1;
+    const summary = { device: inventory.device, runs: runsOfAll(contents), kind };
     const part = yield* putPart(this.#ports, this.#keys, contents, {
       isLock: false,
       replaces,
       seenLocks,
       sizeUnit,
+      summary,
     });
     if (typeof part === 'string') return part;
-    inventory.summaries.set(part.id, { device: inventory.device, runs: runsOfAll(contents), kind });
+    inventory.summaries.set(part.id, summary);
     inventory.setParts([
       ...inventory.parts.filter(({ id }) => id !== part.id && !replaces.includes(id)),
       part,

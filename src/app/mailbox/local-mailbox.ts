@@ -12,6 +12,7 @@ import { setVisitMark, visitMarkOf } from './visit-marks.ts';
 import { mailboxWords, withMailbox, paused } from './words.ts';
 import './ws-delivery.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { Jobs, RecurringJob } from '../../space/runtime/jobs.ts';
 
 export { tabMailbox } from '../../space/tab/tab-mailbox.ts';
 
@@ -51,12 +52,12 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     // People shows the admins, also before the first lock.
     const loadAdmins = (): void => {
       if (['grants', 'accessStatements'].some(key => session.catalogue.document.root.has(key)))
-        runtime.locks.load().catch(console.warn);
+        runtime.jobs.poll('loading the admins', () => runtime.locks.load());
     };
     session.catalogue.subscribe(loadAdmins);
     loadAdmins();
     markNews(runtime.spaceId, false);
-    void this.sync().then(() => this.#visitOthersIn(othersMs.first));
+    void this.sync().then(() => this.#startVisits());
   }
 
   override setOn(isOn: boolean): void {
@@ -65,21 +66,17 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     this.#names.tick();
   }
 
-  #visitOthersIn(ms: number): void {
-    const visit = async (): Promise<void> => {
-      const isWanted = (): boolean => this.#runtime.replica.isOnline && !this.#runtime.driver.isClosed;
+  /** They concern other spaces, so they outlive this one's keys. */
+  #startVisits(): void {
+    const jobs = new Jobs(this.#runtime.platform, this.#runtime.stopped);
+    const visits = new RecurringJob(jobs, 'visiting other spaces', async signal => {
+      const isWanted = (): boolean => this.#runtime.replica.isOnline && !signal.aborted;
       const others = isWanted() ? (await this.#shelf.spaces()).filter(({ isOpen }) => !isOpen) : [];
       if (others.some(({ spaceId }) => this.status.isOffered === true || visitMarkOf(spaceId) !== undefined))
-        await (await import('./other-spaces.ts')).visitOtherSpaces(isWanted);
-    };
-    if (this.#runtime.driver.isClosed) return;
-    setTimeout(
-      () =>
-        void visit()
-          .catch(console.warn)
-          .then(() => this.#visitOthersIn(othersMs.every)),
-      ms,
-    );
+        await (await import('./other-spaces.ts')).visitOtherSpaces(jobs, isWanted);
+      visits.runIn(othersMs.every);
+    });
+    visits.runIn(othersMs.first);
   }
 
   get isUndecided(): boolean {

@@ -23,11 +23,17 @@ import { pageServers } from '../session/page-servers.ts';
 import { markNews } from '../session/space-news.ts';
 import { setVisitMark, visitMarkOf } from './visit-marks.ts';
 import { openUnseen } from './unseen-space.ts';
+import { HostClient } from '../../mailbox/host-client.ts';
+import { run } from '../../space/mailbox/ports.ts';
+import type { Jobs } from '../../space/runtime/jobs.ts';
 
 /** A visit that is still changing keys after this long gives up, and the next tries again. */
 const rekeyWithinMs = 10_000;
 /** Each lock leads to another mailbox. */
 const locksFollowedMax = 3;
+
+/** By server. They remember the lists, so a look costs what has changed. */
+const clients = new Map<string, HostClient>();
 
 const noNetwork = (): Network => ({
   mesh: new RenewableMesh(webSystem),
@@ -38,13 +44,13 @@ const noNetwork = (): Network => ({
 });
 
 /** One tab of the device at a time. */
-export async function visitOtherSpaces(isWanted: () => boolean): Promise<void> {
+export async function visitOtherSpaces(jobs: Jobs, isWanted: () => boolean): Promise<void> {
   await navigator.locks.request('peerloom other spaces', { ifAvailable: true }, async lock => {
     if (lock === null) return;
     const profiles = await ProfileStore.open();
     try {
       for (const space of await profiles.spaces())
-        if (isWanted()) await visitIfDue(profiles, space).catch(console.warn);
+        if (isWanted()) await jobs.attempt('visiting another space', () => visitIfDue(profiles, space));
     } finally {
       profiles.close();
     }
@@ -82,7 +88,11 @@ async function partIdsOf(record: SpaceRecord): Promise<string[]> {
   // Only a space that somebody opens keeps its mailbox from expiring.
   const look = { type: 'fetch', token, isVisit: false, wantsBytes: false, known: [] } as const;
   for (const server of pageServers()) {
-    const reply = await requestOf(server, look, new AbortController().signal);
+    const client = clients.get(server) ?? new HostClient(nobleCrypto);
+    clients.set(server, client);
+    const reply = await run(
+      client.request(look, sent => requestOf(server, sent, new AbortController().signal)),
+    );
     if (reply.type === 'parts' && reply.parts.length > 0) return reply.parts.map(({ id }) => id);
   }
   return [];

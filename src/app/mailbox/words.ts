@@ -50,6 +50,12 @@ const failures: Readonly<Record<MailboxFailure, readonly [short: string, sentenc
   'not-owner': ['the mailbox refuses', 'The server doesn’t accept this device’s signature.'],
 };
 
+function troubleOf({ failure, localError }: MailboxStatus): readonly [short: string, sentence: string] {
+  if (localError !== undefined)
+    return ['an error on this device', `Something went wrong on this device (${localError}). Trying again.`];
+  return failure === undefined ? ['', ''] : failures[failure];
+}
+
 export interface MailboxWords {
   readonly tone: Tone;
   readonly strong: string;
@@ -74,7 +80,7 @@ function filesSentence(files: readonly FileLeftOut[]): string {
 /** Of a mailbox that is on. */
 export function mailboxWords(status: MailboxStatus, isReader: boolean): MailboxWords {
   const { isCurrent, isIncomplete, failure, filesLeftOut: files } = status;
-  const trouble = failure === undefined ? '' : failures[failure][1];
+  const [, trouble] = troubleOf(status);
   if (isCurrent && isIncomplete)
     return {
       tone: 'waiting',
@@ -111,11 +117,8 @@ export function mailboxWords(status: MailboxStatus, isReader: boolean): MailboxW
 }
 
 /** The pill's words, with what the mailbox adds. It is no device, so the count of devices stays. */
-export function withMailbox(
-  said: PillWords,
-  { pill, copies }: SyncStatus,
-  { isOn, isCurrent, isIncomplete, failure }: MailboxStatus,
-): PillWords {
+export function withMailbox(said: PillWords, { pill, copies }: SyncStatus, status: MailboxStatus): PillWords {
+  const { isOn, isCurrent, isIncomplete, failure } = status;
   const isAtRest = ['kept', 'single'].includes(said.icon) || said.word === 'Nobody else online';
   if (!isOn || !isAtRest) return said;
   const devices = pill.type === 'only-here' ? 'on this device' : onDevices(copies);
@@ -129,7 +132,7 @@ export function withMailbox(
   if (isCurrent)
     return { icon: 'kept', tone: 'safe', word: 'Saved', detail: `${devices}, and in the mailbox` };
   if (failure !== undefined)
-    return { icon: 'warning', tone: 'waiting', word: 'Saved', detail: `${devices}; ${failures[failure][0]}` };
+    return { icon: 'warning', tone: 'waiting', word: 'Saved', detail: `${devices}; ${troubleOf(status)[0]}` };
   return pill.type === 'together'
     ? said
     : { icon: 'single', tone: 'calm', word: 'Saved', detail: `${devices}, not yet in the mailbox` };

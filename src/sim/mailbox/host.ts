@@ -88,6 +88,6 @@ export class HostFaults {
       this.#host.folder.get(name)?.parts.delete(part.id);
       return [];
     });
-    return { type: 'parts', parts };
+    return { ...answer, parts };
   }
 }

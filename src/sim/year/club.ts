@@ -307,7 +307,9 @@ export class Club {
         return member.visit();
       case 'slowLink': {
         const { founder } = this;
+        host.limits.mailboxMegabytes = this.#roomyMegabytes;
         if (!(await this.#isCurrent(founder))) return;
+        founder.mailbox.setOn(true);
         announce(`${founder.name} makes a new link on a slow line, and the recovery code is tried`);
         return this.#rights.codeOutlasts(founder, async () => {
           founder.line = slowLineOf(choice);

@@ -31,10 +31,6 @@ export interface Line {
 }
 export const goodLine: Line = { delayMs: 20, uploadBytesMax: Infinity };
 
-const unsupported = (): never => {
-  throw new Error('a virtual world has no sockets');
-};
-
 /** Real curves would take a third of a seed's time. */
 export const ciphers = { crypto: nobleCrypto, curves: hashCurves(nobleCrypto) };
 const signerOf = (key: Uint8Array) => (message: Uint8Array) => Promise.resolve(signatureOf(key, message));
@@ -52,6 +48,8 @@ export class VirtualDevice {
   runtime!: SpaceRuntime;
   /** It meets nobody and uploads nothing. */
   isProbe = false;
+  /** If not, it has only the mailbox. */
+  isLinking = true;
   /** As the app does. */
   startsFromCheckpoint = false;
   line = goodLine;
@@ -158,11 +156,17 @@ export class VirtualDevice {
       network: {
         mesh,
         canMeet: true,
-        servers: { urls: ['ws://virtual/signal'], random: system.random, openSocket: unsupported },
+        servers: {
+          urls: ['ws://virtual/signal'],
+          random: system.random,
+          openSocket: (_url, first) =>
+            world.host.openSocket(first, run => void system.after(this.line.delayMs, run)),
+        },
         linkOf: fragment => `#${fragment}`,
         enter: room => {
           room.onNetworkReady(PeerNetwork);
-          if (!this.isProbe) mesh.renew(() => Promise.resolve(world.network.connect(this.name, room)));
+          if (this.isLinking && !this.isProbe)
+            mesh.renew(() => Promise.resolve(world.network.connect(this.name, room)));
         },
       },
       scheduler: {

@@ -8,6 +8,7 @@ import {
   decodeAnswer,
   encodeAnswer,
   encodeRequest,
+  protocolVersion,
   type Answer,
   type Request,
 } from '../../mailbox/messages.ts';
@@ -22,6 +23,8 @@ interface Mailbox {
   visitedMs: number;
 }
 
+const malformed: Reply = { type: 'refused', reason: 'malformed' };
+
 export class VirtualHost {
   /** By name. */
   readonly folder = new Map<string, Mailbox>();
@@ -31,6 +34,12 @@ export class VirtualHost {
   readonly mailboxes: Mailboxes;
   /** Simulated files have up to 1,000 bytes. */
   fileBytesMax = 970;
+  /** With 1 it refuses what released hosts do not understand. */
+  version = protocolVersion;
+  /** In both directions, on all sockets. */
+  socketBytes = 0;
+  /** A proxy may not pass them on. */
+  acceptsSockets = true;
   isDown = false;
   expired = 0;
   /** Stands between devices and the server's code, for a host that misbehaves. */
@@ -50,12 +59,35 @@ export class VirtualHost {
   async request(request: Request, address: string): Promise<Reply> {
     if (this.isDown) return { type: 'refused', reason: 'unreachable' };
     if (request.type === 'put') this.uploaders.set(request.owner, address);
-    const serve = () => this.mailboxes.answer(encodeRequest(request), address, () => true);
-    if (this.intercept !== undefined) return this.intercept(request, address, serve);
+    const body = encodeRequest(request);
+    if ((body[0] ?? 0) > this.version) return malformed;
+    const serve = () => this.mailboxes.answer(body, address, () => true);
+    const hostVersion = this.version;
+    if (this.intercept !== undefined) {
+      const reply = await this.intercept(request, address, serve);
+      return reply.type === 'refused' ? reply : { ...reply, hostVersion };
+    }
     const answer = decodeAnswer(encodeAnswer(await serve()));
     return answer.ok
-      ? { ...answer.value, fileBytesMax: this.fileBytesMax, keptDays: this.limits.mailboxDays }
-      : { type: 'refused', reason: 'malformed' };
+      ? { ...answer.value, hostVersion, fileBytesMax: this.fileBytesMax, keptDays: this.limits.mailboxDays }
+      : malformed;
+  }
+
+  /** As much of a WebSocket as watching a mailbox needs. `later`: calls its argument after the line's delay. */
+  openSocket(first: string, later: (run: () => void) => void): WebSocket {
+    const { watchers } = this.mailboxes;
+    const carry = (text: string, arrive: () => void): void => {
+      this.socketBytes += text.length;
+      if (this.acceptsSockets && !this.isDown) later(arrive);
+    };
+    const watcher = { sendText: (data: string) => carry(data, () => socket.onmessage?.({ data })) };
+    const socket = {
+      onmessage: null as ((event: { data: string }) => void) | null,
+      send: (text: string) => carry(text, () => void watchers.receive(watcher, text)),
+      close: () => later(() => watchers.leave(watcher)),
+    };
+    socket.send(first);
+    return socket as unknown as WebSocket;
   }
 
   #folderOn(clock: Clock): Folder {

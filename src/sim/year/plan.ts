@@ -60,6 +60,8 @@ interface YearSettings {
   readonly erases: boolean;
   readonly hasGuests?: boolean;
   readonly hasSlowLines?: boolean;
+  /** Of the mailbox protocol. */
+  readonly hostVersion?: number;
   readonly diskStallMs: number;
   /** How long an admin who erases takes to read the log. An old space takes seconds. */
   readonly loadMs: number;
@@ -74,6 +76,7 @@ export function settingsOf(seed: string): YearSettings {
     erases: choose('erases', false, true),
     hasGuests: choose('hasGuests', false, true),
     hasSlowLines: choose('hasSlowLines', false, true),
+    hostVersion: choose('hostVersion', 1, 2, 2, 2),
     diskStallMs: choose('diskStallMs', 10, 40, 150),
     loadMs: choose('loadMs', 20, 1000, 1500, 3000),
   };

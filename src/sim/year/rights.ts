@@ -33,13 +33,14 @@ export class Rights {
     return code;
   }
 
-  /** The member's code, if it is shown that the code brings the space back from the mailbox. */
+  /** The member's code, if it is shown that the code brings the documents back from the mailbox. */
   async #workingCode(member: Member): Promise<RecoveryCode | undefined> {
     const code = this.#codes.get(member) ?? (await this.printCode(member));
     await member.mailbox.sync();
     await member.mailbox.sync();
     const isOnServer = member.runtime.locks.loaded?.places.reachOf(code.key) === 'server';
-    return isOnServer && member.promises.canClose ? code : undefined;
+    const { isCurrent, isIncomplete } = member.mailbox.status;
+    return isOnServer && isCurrent && !isIncomplete ? code : undefined;
   }
 
   /** A code that worked before `change` still brings those words back if the device is lost just after it (MAIL20). */
@@ -68,7 +69,7 @@ export class Rights {
   /** Returns the recovered device, if the member's code is said to work. */
   async recover(member: Member): Promise<Member | undefined> {
     const code = await this.#workingCode(member);
-    if (code === undefined) return undefined;
+    if (code === undefined || !member.promises.canClose) return undefined;
     const wasAdmin = await isAdmin(member);
     await member.crash();
     this.#count('recoveryChecks');

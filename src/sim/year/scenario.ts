@@ -13,6 +13,7 @@ export async function runYear(plan: YearPlan): Promise<Story> {
   const world = new VirtualWorld(plan.seed);
   world.longLogBatches = plan.longLogBatches;
   world.diskStallMs = plan.diskStallMs;
+  world.host.version = plan.hostVersion ?? world.host.version;
   const club = new Club(world, plan);
   const violation = await violationIn(world, () => club.run());
   const hash = new TraceHash();

@@ -22,6 +22,9 @@ import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
 import type { FileLeftOut } from './mailbox.ts';
 import { run, type MailboxAdapter } from './ports.ts';
+import type { Jobs } from '../runtime/jobs.ts';
+import { ignoreExpected } from '../runtime/failures.ts';
+import { errorMessage } from '../../base/errors.ts';
 
 /** Called only in a space that has files. */
 export type FilesSource = () => Files | Promise<Files> | undefined;
@@ -30,8 +33,10 @@ type Ports = MailboxPorts & Pick<MailboxAdapter, 'cipher'>;
 type ListedFile = FileEntry & { readonly uploads: readonly string[][] };
 
 interface Owner {
+  /** Of this key. Transfers end with them. */
+  readonly jobs: Jobs;
   readonly source: FilesSource;
-  /** The mailbox is on, under this key, and the device is online. */
+  /** The mailbox is on, and the device is online. */
   isOn(): boolean;
   changed(): void;
   /** Of the mailboxes of earlier keys, the latest first. */
@@ -50,6 +55,8 @@ const piecesAtOnce = 4;
 export class MailboxFiles {
   /** Why the last transfer has failed. The next `refresh` tries again. */
   failure: MailboxFailure | undefined;
+  /** As in `MailboxStatus`. */
+  localError: string | undefined;
   readonly #runtime: SpaceRuntime;
   readonly #ports: Ports;
   readonly #parts: FileParts;
@@ -81,7 +88,13 @@ export class MailboxFiles {
       this.#activeMs = this.#nowMs;
     };
     this.#ends = [this.#list.subscribe(changed)];
+    owner.jobs.signal.addEventListener('abort', () => this.#close());
     changed();
+  }
+
+  /** Nothing waits for another listing. */
+  get isAtRest(): boolean {
+    return this.failure === undefined && this.leftOut.every(({ reason }) => reason === 'too-large');
   }
 
   get leftOut(): readonly FileLeftOut[] {
@@ -119,10 +132,11 @@ export class MailboxFiles {
     const fetched = await run(this.#parts.fetch([], isVisit));
     if (typeof fetched === 'string') return fetched;
     if (this.#parts.listed.size !== size) this.#activeMs = this.#nowMs;
-    this.#running ??= await this.#start().catch(() => undefined);
+    this.#running ??= await this.#start().catch(ignoreExpected);
     await this.#listEarlier(isVisit);
     if (this.#isOn) this.#running?.announce();
     this.failure = undefined;
+    this.localError = undefined;
     this.#wake();
     return undefined;
   }
@@ -146,6 +160,7 @@ export class MailboxFiles {
   async #start(): Promise<Running | undefined> {
     const files = await this.#owner.source();
     const running = await files?.driver.start();
+    this.#owner.jobs.signal.throwIfAborted();
     if (files !== undefined) this.#ends.push(files.subscribe(() => this.#wake()));
     return running;
   }
@@ -157,7 +172,7 @@ export class MailboxFiles {
     await this.#working;
     return (this.#isStopped = (await run(this.#parts.withdraw())) === undefined);
   }
-  close(): void {
+  #close(): void {
     this.#isStopped = true;
     for (const end of this.#ends.splice(0)) end();
   }
@@ -216,11 +231,14 @@ export class MailboxFiles {
       this.#owner.changed();
     };
     changed();
-    if (this.#running === undefined || this.failure !== undefined) return;
-    this.#working ??= this.#work(this.#running)
-      .catch(() => 'unreachable' as const)
-      .then(failure => {
-        [this.failure, this.#working] = [failure, undefined];
+    const running = this.#running;
+    if (running === undefined || this.failure !== undefined) return;
+    this.#working ??= this.#owner.jobs
+      .attempt('moving files through the mailbox', () => this.#work(running))
+      .then(attempt => {
+        this.failure = attempt.ok ? attempt.value : 'unreachable';
+        this.localError = attempt.ok ? undefined : errorMessage(attempt.error);
+        this.#working = undefined;
         changed();
       });
   }
@@ -306,7 +324,7 @@ export class MailboxFiles {
     for (const [index, part] of missing) {
       const sealed = fetched.get(part);
       if (sealed === undefined) return from.listed.has(part) ? 'unreachable' : undefined;
-      const piece = await this.#ports.cipher('decrypt', from.keyOf(id, index), sealed).catch(() => undefined);
+      const piece = await this.#ports.cipher('decrypt', from.keyOf(id, index), sealed).catch(ignoreExpected);
       const outcome =
         piece && (await new Promise<StoreOutcome>(answer => copies.store(id, index, piece, answer)));
       if (outcome === 'done') continue;

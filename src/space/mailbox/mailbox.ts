@@ -31,6 +31,8 @@ export interface MailboxStatus {
   readonly isIncomplete: boolean;
   /** Why the last exchange did not finish. It is tried again. */
   readonly failure: MailboxFailure | undefined;
+  /** Set if the cause is on this device and not at the host: the error's message. `failure` is then `unreachable`. */
+  readonly localError?: string;
   /** The mailbox of an earlier key has refused the lock that replaced it. */
   readonly isLockRefused: boolean;
   /** The mailboxes of earlier keys are not known to have the latest lock. */

@@ -5,6 +5,7 @@
 import type { Summary } from '../../mailbox/listing.ts';
 import type { UploadKey } from '../../mailbox/ports.ts';
 import { ignoreExpected } from '../runtime/failures.ts';
+import type { EarlierMailbox } from '../../mailbox/handover.ts';
 
 /** One text, which all tabs of the device share. */
 interface NotesStore {
@@ -29,13 +30,15 @@ interface Notes {
   /** The mailbox that `parts` are of. */
   readonly name: string;
   readonly parts: [string, Summary][];
+  /** By name. Versions before 1.2 drop it, and then all are checked again. */
+  readonly earlier?: [string, EarlierMailbox][];
 }
 
 function notesOf(text: string | undefined): Notes {
   try {
-    const { version, keys, name, parts } = JSON.parse(text ?? '') as Notes;
+    const { version, keys, name, parts, earlier = [] } = JSON.parse(text ?? '') as Notes;
     const isSound = (version as number) === 1 && parts.every(([, { runs }]) => runs.every(run => run.to > 0));
-    if (isSound) return { version, keys: { ...keys }, name, parts };
+    if (isSound) return { version, keys: { ...keys }, name, parts, earlier: earlier.filter(Array.isArray) };
   } catch {
     // Notes that cannot be read are none.
   }
@@ -46,6 +49,8 @@ export class MailboxNotes {
   readonly #adapter: NotesAdapter;
   readonly #keys = new Map<string, UploadKey>();
   #kept = '';
+  /** As last read or stored, in JSON. */
+  #earlier: string | undefined;
 
   constructor(adapter: NotesAdapter) {
     this.#adapter = adapter;
@@ -63,6 +68,20 @@ export class MailboxNotes {
     await this.#adapter.notes
       .update(text => JSON.stringify({ ...notesOf(text), name, parts }))
       .catch(ignoreExpected);
+  }
+
+  async earlierMailboxes(): Promise<[string, EarlierMailbox][]> {
+    const { earlier = [] } = notesOf(await this.#adapter.notes.read().catch(ignoreExpected));
+    this.#earlier = JSON.stringify(earlier);
+    return earlier;
+  }
+
+  async storeEarlierMailboxes(earlier: [string, EarlierMailbox][]): Promise<void> {
+    if (JSON.stringify(earlier) === this.#earlier) return;
+    const stored = await this.#adapter.notes
+      .update(text => JSON.stringify({ ...notesOf(text), earlier }))
+      .catch(ignoreExpected);
+    if (stored !== undefined) this.#earlier = JSON.stringify(earlier);
   }
 
   /** If the disk refuses a new key, it serves this tab alone: a full disk must not stop uploads. */

@@ -70,9 +70,12 @@ export function portsOf(
   };
 }
 
-/** Runs the steps of an exchange: awaits what each yields, and hands it back. */
-export async function run<T>(steps: Steps<T>): Promise<T> {
-  let step = steps.next();
-  while (step.done !== true) step = steps.next(await step.value);
-  return step.value;
+/** Runs the steps of an exchange: awaits what each yields, and hands it back. No step runs once `signal` has aborted. */
+export async function run<T>(steps: Steps<T>, signal?: AbortSignal): Promise<T> {
+  for (let value: unknown; ;) {
+    signal?.throwIfAborted();
+    const step = steps.next(value);
+    if (step.done === true) return step.value;
+    value = await step.value;
+  }
 }

@@ -65,7 +65,12 @@ export class Places {
   }
 
   /** `ready`: the pointers whose links work. Returns a failure that is worth another try; a full place is none. */
-  async deposit(ports: MailboxPorts, ready: ReadonlySet<string>): Promise<MailboxFailure | undefined> {
+  async deposit(
+    ports: MailboxPorts,
+    ready: ReadonlySet<string>,
+    keptDays: number,
+  ): Promise<MailboxFailure | undefined> {
+    this.keptDays = keptDays;
     const wallMs = this.#context.platform.clock.wallMs();
     for (const [pointer, { key, anchor }] of this.#pointers) {
       const isFresh = Math.abs(wallMs - (this.#depositedMs.get(pointer) ?? 0)) < refreshMs;

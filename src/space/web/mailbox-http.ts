@@ -7,6 +7,7 @@ import {
   fileLimitHeader,
   type Request,
   keptDaysHeader,
+  versionHeader,
 } from '../../mailbox/messages.ts';
 import type { MailboxFailure, Reply } from '../../mailbox/ports.ts';
 
@@ -41,8 +42,14 @@ export async function requestOf(server: string, request: Request, closing: Abort
     const answer = decodeAnswer(await bodyOf(response, progressed));
     const fileBytesMax = parseInt(response.headers.get(fileLimitHeader) ?? '', 10);
     const keptDays = parseFloat(response.headers.get(keptDaysHeader) ?? '');
+    const hostVersion = parseInt(response.headers.get(versionHeader) ?? '', 10);
     return answer.ok
-      ? { ...answer.value, ...(fileBytesMax >= 0 && { fileBytesMax }), ...(keptDays >= 0 && { keptDays }) }
+      ? {
+          ...answer.value,
+          ...(fileBytesMax >= 0 && { fileBytesMax }),
+          ...(keptDays >= 0 && { keptDays }),
+          ...(hostVersion > 1 && { hostVersion }),
+        }
       : { type: 'refused', reason: failureOf(response) };
   } catch {
     return { type: 'refused', reason: 'unreachable' };

@@ -1,0 +1,118 @@
+/** Version 2 of the protocol on real servers, one of them that of a7ae960a. */
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { rm } from 'node:fs/promises';
+import fc from 'fast-check';
+import { expect, onTestFinished, test } from 'vitest';
+import { WebSocket } from 'ws';
+import { releasedUrl } from '../../e2e/released/unpack.ts';
+import { encodeAnnouncement, encodeWatch, watchingText } from '../../src/mailbox/announcements.ts';
+import { HostClient } from '../../src/mailbox/host-client.ts';
+import { mailboxNameOf } from '../../src/mailbox/keys.ts';
+import { anchorsOf, applyDelta, deltaOf } from '../../src/mailbox/list-delta.ts';
+import type { Part } from '../../src/mailbox/messages.ts';
+import { run } from '../../src/space/mailbox/ports.ts';
+import { soon, useSpaces } from '../../src/space/spaces.testing.ts';
+import { requestOf } from '../../src/space/web/mailbox-http.ts';
+import { nobleCrypto } from '../../src/sync/crypto.ts';
+import { createSignalingServer } from '../server.ts';
+import { Mailboxes } from './mailboxes.ts';
+import { Uploader } from './uploader.testing.ts';
+
+const { open, folderOf } = useSpaces();
+const today = { createSignalingServer, Mailboxes };
+const released = async () => (await import(releasedUrl('a7ae960a', 'server.mjs'))) as typeof today;
+
+async function start(code = today) {
+  const server = await code.createSignalingServer({
+    distDir: '/nowhere',
+    host: '127.0.0.1',
+    port: 0,
+    openMailboxes: parts => code.Mailboxes.open(folderOf('host'), parts),
+  });
+  onTestFinished(() => server.close());
+  return { ...server, url: `ws://127.0.0.1:${server.port}/signal` };
+}
+
+test('[MAIL24] a delta leads from any earlier list to the present one', () => {
+  const puts = fc.array(fc.tuple(fc.nat(5), fc.nat(255)), { size: 'medium' });
+  fc.assert(
+    fc.property(puts, fc.nat(), (all, seen) => {
+      const lists: Part[][] = [[]];
+      for (const [id, [owner, dropped]] of all.entries()) {
+        const kept = lists
+          .at(-1)!
+          .filter((part, at) => part.owner !== `${owner}` || ((dropped >> (at % 8)) & 1) === 0);
+        lists.push([...kept, { id: `${id}`, owner: `${owner}`, isLock: false, size: 1 }]);
+      }
+      const before = lists[seen % lists.length]!;
+      expect(applyDelta(before, deltaOf(lists.at(-1)!, anchorsOf(before), []))).toEqual(lists.at(-1));
+    }),
+  );
+});
+
+test('[MAIL24] a client gets only what has changed, and notices a downgrade and a loss', async () => {
+  const server = await start();
+  const token = randomBytes(32);
+  const client = new HostClient(nobleCrypto);
+  const add = () => new Uploader(server.port, token).put(randomBytes(10));
+  /** How many parts each answer has listed, and then how many the caller got. */
+  const list = async ({ url } = server) => {
+    const listed: unknown[] = [];
+    const reply = await run(
+      client.request(
+        { type: 'fetch', token, isVisit: false, wantsBytes: false, known: [] },
+        async request => {
+          const answer = await requestOf(url, request, new AbortController().signal);
+          listed.push(answer.type === 'parts' ? answer.parts.length : answer.type);
+          return answer;
+        },
+      ),
+    );
+    return [...listed, reply.type === 'parts' && reply.parts.length];
+  };
+  for (let part = 0; part < 5; part++) await add();
+  expect(await list()).toEqual([5, 5]);
+  expect(await list()).toEqual([0, 5]);
+  await add();
+  expect(await list()).toEqual([1, 6]);
+  const old = await start(await released());
+  expect(await list(old)).toEqual(['refused', 6, 6]);
+  expect(await list(old)).toEqual([6, 6]);
+  await list();
+  await rm(folderOf('host'), { recursive: true });
+  expect(await list()).toEqual([0, 0, 0]);
+});
+
+test('[MAIL25] a socket hears of the stored parts of its mailbox, and of no others', async () => {
+  const { port, url } = await start();
+  const uploader = new Uploader(port);
+  const socket = new WebSocket(url);
+  const heard: string[] = [];
+  socket.on('message', (data: Buffer) => heard.push(String(data)));
+  await once(socket, 'open');
+  socket.send(encodeWatch(mailboxNameOf(nobleCrypto, uploader.token)));
+  await once(socket, 'message');
+  const bytes = randomBytes(10);
+  const label = randomBytes(20);
+  await new Uploader(port).put(bytes);
+  expect(await uploader.put(bytes, { signature: randomBytes(64) })).toBe('signature');
+  expect(await uploader.put(bytes, { label: randomBytes(5000) })).toBe('malformed');
+  await uploader.put(bytes, { label });
+  await expect
+    .poll(() => heard, soon)
+    .toEqual([watchingText, encodeAnnouncement({ id: uploader.idOf(bytes), label })]);
+});
+
+test('programs exchange edits through the server of a7ae960a', { tags: 'rest' }, async () => {
+  const options = { signaling: [(await start(await released())).url], mailbox: true, store: false };
+  const ana = await open('ana', options);
+  for (const word of ['two', 'one ']) {
+    ana.page.insert(0, word);
+    await ana.whenDelivered({ mailbox: true });
+  }
+  const { link } = ana;
+  await ana.close();
+  const bo = await open('bo', { ...options, link });
+  await expect.poll(() => bo.page.toString(), soon).toBe('one two');
+});

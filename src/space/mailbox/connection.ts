@@ -1,0 +1,86 @@
+/** Which server has the space's mailboxes, and what it has said about itself. It outlives keys. */
+import { HostClient } from '../../mailbox/host-client.ts';
+import type { Request } from '../../mailbox/messages.ts';
+import type { MailboxFailure, Reply } from '../../mailbox/ports.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { MailboxNotes } from './notes.ts';
+import { run, type MailboxAdapter } from './ports.ts';
+
+export const unreachable: Reply = { type: 'refused', reason: 'unreachable' };
+
+export class MailboxConnection {
+  /** Where the space's own requests go. It changes while `search` tries several. */
+  server: string | undefined;
+  /** Where the last fetch succeeded. */
+  fetchedFrom: string | undefined;
+  /** Undefined until a server has answered. */
+  isOffered: boolean | undefined;
+  /** For how long the host keeps a mailbox that nobody visits. The default is that of hosts which do not say. */
+  keptDays = 60;
+  readonly #runtime: SpaceRuntime;
+  readonly #isCutOff: () => boolean;
+  /** By server. */
+  readonly #clients = new Map<string, HostClient>();
+  #loaded: { readonly adapter: MailboxAdapter; readonly notes: MailboxNotes } | undefined;
+
+  constructor(runtime: SpaceRuntime, isCutOff: () => boolean) {
+    this.#runtime = runtime;
+    this.#isCutOff = isCutOff;
+  }
+
+  /** Undefined unless the server announces new parts. */
+  get watchable(): string | undefined {
+    return (this.#clients.get(this.fetchedFrom ?? '')?.version ?? 1) > 1 ? this.fetchedFrom : undefined;
+  }
+
+  async load(): Promise<{ readonly adapter: MailboxAdapter; readonly notes: MailboxNotes }> {
+    const adapter =
+      this.#loaded?.adapter ?? (await this.#runtime.platform.load.mailbox(this.#runtime.spaceId));
+    this.#loaded ??= { adapter, notes: new MailboxNotes(adapter) };
+    return this.#loaded;
+  }
+
+  async request(server: string | undefined, request: Request, signal: AbortSignal): Promise<Reply> {
+    const { adapter } = await this.load();
+    if (server === undefined) return unreachable;
+    const client = this.#clients.get(server) ?? new HostClient(nobleCrypto);
+    this.#clients.set(server, client);
+    const send = (sent: Request) =>
+      signal.aborted || this.#isCutOff() ? unreachable : adapter.request(server, sent, signal);
+    const reply = await run(client.request(request, send));
+    if ('keptDays' in reply) this.keptDays = reply.keptDays ?? this.keptDays;
+    return reply;
+  }
+
+  /** Calls `fetch` for each server. Stays with the first that has parts, or else with the first that offers mailboxes. */
+  async search(
+    servers: readonly string[],
+    fetch: () => Promise<MailboxFailure | 'empty' | 'found'>,
+  ): Promise<MailboxFailure | undefined> {
+    let offering: string | undefined;
+    let failure: MailboxFailure = 'not-offered';
+    for (const server of servers) {
+      this.server = server;
+      const outcome = await fetch();
+      if (outcome === 'found') {
+        offering = server;
+        break;
+      }
+      if (outcome === 'empty') offering ??= server;
+      else if (outcome === 'unreachable') failure = outcome;
+      else if (outcome !== 'not-offered') {
+        this.isOffered = true;
+        return outcome;
+      }
+    }
+    this.server = offering;
+    if (offering === undefined) {
+      if (failure === 'not-offered') this.isOffered = false;
+      return failure;
+    }
+    this.isOffered = true;
+    this.fetchedFrom = offering;
+    return undefined;
+  }
+}

@@ -1,0 +1,35 @@
+import type { GuestEndings } from '../../guests/members/endings.ts';
+import type { Replica } from '../../replica/replica.ts';
+import type { Jobs } from '../runtime/jobs.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import type { MailboxConnection } from './connection.ts';
+import type { FilesSource } from './mailbox-files.ts';
+import type { MailboxSetting } from './setting.ts';
+
+export interface MailboxOptions {
+  /** No request goes anywhere else. By default, the space's signaling servers. */
+  readonly servers?: readonly string[];
+  /** Nobody has opened the space, so fetching does not postpone the mailbox's expiry. */
+  readonly isUnattended?: boolean;
+  /** Switches it on unless somebody has decided. That decision may be waiting in the mailbox. */
+  readonly isOnByDefault?: boolean;
+  /** Without it, no attached file is uploaded or fetched. */
+  readonly files?: FilesSource;
+  /** While it returns true, no request is made. A mailbox would carry changes across a link that was cut on purpose. */
+  readonly isCutOff?: () => boolean;
+}
+
+/** What the schedule, the exchange and the handover of one key share. */
+export interface MailboxContext {
+  readonly runtime: SpaceRuntime;
+  /** It is `runtime.replica` as long as `jobs` are not cancelled. */
+  readonly replica: Replica;
+  readonly jobs: Jobs;
+  readonly options: Required<MailboxOptions>;
+  readonly setting: MailboxSetting;
+  readonly connection: MailboxConnection;
+  readonly guestEndings: GuestEndings;
+  readonly switchOn: () => void;
+  /** The status may have changed. */
+  readonly changed: () => void;
+}

@@ -1,0 +1,129 @@
+/**
+ * Moves a space from the mailboxes of earlier keys to that of the present one. The order keeps the whole space
+ * reachable at every moment, also for a recovery code (MAIL20):
+ *
+ *     leave the lock ─▶ fill the new mailbox ─▶ move the codes' pointers ─▶ withdraw from the earlier ones
+ */
+import { equalBytes } from '../../base/bytes.ts';
+import { Exchange } from '../../mailbox/exchange.ts';
+import { Handover, type HandoverPorts, type Withdrawal } from '../../mailbox/handover.ts';
+import { mailboxKeysOf, type MailboxKeys } from '../../mailbox/keys.ts';
+import type { MailboxFailure } from '../../mailbox/ports.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import type { Lock } from '../../sync/locks/records.ts';
+import type { MailboxContext } from './context.ts';
+import { run } from './ports.ts';
+
+/** Changes that the new mailbox lacks are looked for in this many earlier ones. */
+const earlierReadMax = 3;
+
+type Phase =
+  | { readonly type: 'filling' }
+  /** The lock erases history, and waits for its base (MAIL21). */
+  | { readonly type: 'withholding-lock' }
+  /** The new mailbox has held this device's whole log, and with it the links in `pointers`. */
+  | { readonly type: 'filled'; readonly pointers: ReadonlySet<string> };
+
+export class KeyHandover {
+  /** The person does not want to wait until the new mailbox is filled. */
+  withdrawsAtOnce = false;
+  readonly earlier: Handover;
+  readonly #context: MailboxContext;
+  readonly #ports: HandoverPorts;
+  readonly #exchange: Exchange;
+  #phase: Phase = { type: 'filling' };
+  #hasReadEarlier = false;
+
+  constructor(context: MailboxContext, ports: HandoverPorts, exchange: Exchange) {
+    this.#context = context;
+    this.#ports = ports;
+    this.#exchange = exchange;
+    this.earlier = new Handover(ports);
+  }
+
+  get wasFilled(): boolean {
+    return this.#phase.type === 'filled';
+  }
+  get keepsEarlier(): boolean {
+    return this.earlier.keepsOwn || this.#phase.type === 'withholding-lock';
+  }
+  /** The latest first. */
+  get earlierKeys(): MailboxKeys[] {
+    const earlier = this.#context.runtime.locks.loaded?.earlierKeys() ?? [];
+    return earlier.map(({ storageKey }) => mailboxKeysOf(nobleCrypto, storageKey));
+  }
+
+  /** Also while the mailbox is off: an earlier one may still hold the space. */
+  leaveLock(isInDoubt: boolean): Promise<void> {
+    return this.#visitEarlier(isInDoubt, undefined);
+  }
+
+  /** The lock's signer may have been lost before it had filled the new mailbox (MAIL22). */
+  async readEarlier(): Promise<void> {
+    const { replica } = this.#context;
+    const { gate } = replica;
+    if (this.#hasReadEarlier || gate?.access.locks.every(lock => gate.isLogged(lock, replica)) !== false)
+      return;
+    for (const keys of this.earlierKeys.slice(0, earlierReadMax).reverse())
+      if ((await this.readEnded(keys)) !== undefined) return;
+    this.#hasReadEarlier = true;
+  }
+
+  /** Takes what a mailbox holds, although a lock has ended its key. */
+  readEnded(keys: MailboxKeys): Promise<MailboxFailure | undefined> {
+    const { jobs, replica } = this.#context;
+    const ports = { ...this.#ports, isKeyCurrent: () => true, hearLocks: () => undefined };
+    return run(new Exchange(ports, replica, keys).fetch(false), jobs.signal);
+  }
+
+  /** `pointers`: those that were in the log before the upload. */
+  markFilled(pointers: ReadonlySet<string>): void {
+    this.#phase = { type: 'filled', pointers };
+  }
+
+  /** Which of `pointers` may replace the earlier ones, which lead to more until the new mailbox is filled. */
+  movable(pointers: ReadonlySet<string>): ReadonlySet<string> {
+    const { replica, setting } = this.#context;
+    if (replica.gate === undefined || !setting.isOn) return pointers;
+    return this.#phase.type === 'filled' ? this.#phase.pointers : new Set();
+  }
+
+  async withdraw(withdrawal: Withdrawal): Promise<void> {
+    if (!this.earlier.isFinished) await this.#visitEarlier(false, withdrawal);
+  }
+
+  async #visitEarlier(isInDoubt: boolean, wanted: Withdrawal | undefined): Promise<void> {
+    const { changed, jobs, runtime, setting } = this.#context;
+    const { locks } = runtime;
+    changed();
+    await locks.current();
+    jobs.signal.throwIfAborted();
+    const isAtOnce =
+      !setting.isOn ||
+      this.withdrawsAtOnce ||
+      locks.loaded?.terms.inForce.some(terms => terms?.withdraws) === true;
+    const withdrawal = isAtOnce ? { keptFiles: new Set<string>() } : wanted;
+    const withheld = withdrawal === undefined && !this.wasFilled ? this.#erasingLock : undefined;
+    const earlier = (locks.loaded?.earlierKeys() ?? []).map(key => ({
+      ...key,
+      isExpected: key.isExpected && setting.wasEverOn,
+      records: key.records.filter(
+        bytes => withheld === undefined || !equalBytes(bytes, withheld.batch.bytes),
+      ),
+    }));
+    if (withheld === undefined) await run(this.earlier.run(earlier, isInDoubt, withdrawal), jobs.signal);
+    // An earlier removal may be unsent too, and does not wait.
+    else await run(new Handover(this.#ports).run(earlier.slice(1), isInDoubt), jobs.signal);
+    if (!this.wasFilled) this.#phase = { type: withheld === undefined ? 'filling' : 'withholding-lock' };
+  }
+
+  /** The lock in force, if it erases history and the mailbox has no base yet. Nobody could follow it. */
+  get #erasingLock(): Lock | undefined {
+    const { gate } = this.#context.replica;
+    if (gate?.access.locks.length !== 1) return undefined;
+    const hasBase = gate.bases.some(({ replicaId, sequence }) =>
+      this.#exchange.holds(new Map([[replicaId, sequence + 1]])),
+    );
+    return hasBase ? undefined : gate.access.locks.find(({ batch }) => gate.isErased(batch));
+  }
+}

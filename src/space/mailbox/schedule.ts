@@ -1,0 +1,167 @@
+/** Decides when the mailbox of one key is fetched from and uploaded to. docs/mailbox.md has the table. */
+import type { Announcement } from '../../mailbox/announcements.ts';
+import { TransientFailure } from '../runtime/failures.ts';
+import { RecurringJob } from '../runtime/jobs.ts';
+import type { MailboxContext } from './context.ts';
+import type { KeyExchange } from './key-exchange.ts';
+import { MailboxWatch } from './watch.ts';
+
+/** Own changes are uploaded after a pause this long, so that the host does not see the rhythm of typing. */
+const quietMs = 2000;
+/** A phone closes a page without asking, and may give it no time to upload then. */
+const mobileQuietMs = 400;
+/** Others upload their changes themselves. After one to two times this long, anybody does. */
+const leftToAuthorMs = 6000;
+/** Somebody who never pauses uploads this often. */
+const delayMaxMs = 20_000;
+const pollMs = { quick: 15_000, slow: 60_000 };
+/** Announcements within this time share one fetch. It also lets the answer to our own upload arrive first. */
+const announcedMs = 500;
+/** Between two steps of archiving, so that the page and the line get a pause. */
+const archiveRestMs = 500;
+
+/** The changes since the last upload began. Own ones set the time for all. */
+type Pending = { readonly type: 'none' } | { readonly type: 'own' | 'others'; readonly sinceMs: number };
+
+export class MailboxSchedule {
+  readonly job: RecurringJob;
+  readonly #context: MailboxContext;
+  readonly #exchange: KeyExchange;
+  readonly #quietMs: number;
+  /** Since the last look at them. */
+  readonly #announced: Announcement[] = [];
+  #pending: Pending = { type: 'none' };
+  #watch: MailboxWatch | undefined;
+  /** As of the replica's last step. */
+  #seen: ReturnType<typeof factsOf>;
+
+  constructor(context: MailboxContext, exchange: KeyExchange) {
+    this.#context = context;
+    this.#exchange = exchange;
+    this.#quietMs = context.runtime.platform.host.traits().isMobile ? mobileQuietMs : quietMs;
+    this.#seen = factsOf(context);
+    this.job = new RecurringJob(context.jobs, 'exchanging with the mailbox', () => this.#round());
+    void this.job.run();
+  }
+
+  /** Call it after every step of the replica. It does little unless the log has grown. */
+  stepped(wasOn: boolean): void {
+    const { replica, runtime, setting, changed } = this.#context;
+    const before = this.#seen;
+    const now = factsOf(this.#context);
+    const isBack = (before.isPromised && !now.isPromised) || (now.isOnline && !before.isOnline);
+    const hasGrown = now.length !== before.length;
+    this.#seen = now;
+    if (!isBack && !hasGrown && now.isOnline === before.isOnline && now.isBatching === before.isBatching)
+      return;
+    if (!now.isOnline) this.unwatch();
+    const hasFirstCode = runtime.locks.loaded === undefined && setting.hasCodes;
+    if (isBack || hasFirstCode || (setting.isOn && !wasOn)) {
+      this.#exchange.doubt();
+      void this.job.run();
+    } else if (hasGrown && setting.uploads)
+      this.#grew(replica.delivered.at(-1)?.replicaId === replica.replicaId);
+    changed();
+  }
+
+  /** For a page that may be about to close. */
+  uploadNow(): void {
+    void this.job
+      .between('uploading to the mailbox', () => this.#exchange.uploadWithoutFetching())
+      .then(attempt => {
+        if (!attempt.ok || !attempt.value) void this.job.run();
+      });
+  }
+
+  /** The next round opens another socket. */
+  unwatch(): void {
+    this.#watch?.close();
+    this.#watch = undefined;
+  }
+
+  #grew(isOwn: boolean): void {
+    const pending = this.#pending;
+    if (pending.type === 'own' && !isOwn) return;
+    const sinceMs = pending.type === 'none' ? this.#context.jobs.nowMs : pending.sinceMs;
+    this.#pending = { type: isOwn ? 'own' : 'others', sinceMs };
+    if (!this.job.isBackingOff) this.job.runIn(this.#pauseMs(this.#pending));
+  }
+
+  #pauseMs({ type, sinceMs }: Exclude<Pending, { type: 'none' }>): number {
+    const { jobs, runtime } = this.#context;
+    const pauseMs =
+      type === 'own' ? this.#quietMs : leftToAuthorMs + runtime.platform.random.below(leftToAuthorMs);
+    return Math.min(pauseMs, sinceMs + delayMaxMs - jobs.nowMs);
+  }
+
+  async #round(): Promise<void> {
+    const { connection, replica, setting } = this.#context;
+    const exchange = this.#exchange;
+    await exchange.round(() => (this.#pending = { type: 'none' }));
+    this.#updateWatch();
+    // Coming back online starts a round, and so does switching it on.
+    if (!replica.isOnline || (connection.isOffered === false && !setting.isOn)) return;
+    // Until a server has answered, a space without a mailbox is in no hurry.
+    if (exchange.failure !== undefined && (setting.isOn || connection.isOffered === true))
+      throw new TransientFailure(`the exchange has failed: ${exchange.failure}`);
+    if (exchange.holdsAll || !setting.uploads) this.#pending = { type: 'none' };
+    this.job.runIn(this.#pending.type === 'none' ? this.#pollMs : this.#pauseMs(this.#pending));
+    // Nobody waits for it, so it gives way to the next round.
+    void this.job.between('archiving in the mailbox', async () => {
+      if (!this.job.isQueued && (await exchange.archive())) this.job.runIn(archiveRestMs);
+    });
+  }
+
+  get #pollMs(): number {
+    if (this.#watch?.state === 'open' && this.#exchange.isAtRest) return pollMs.slow;
+    return this.#context.setting.isOn || this.#isAwaited ? pollMs.quick : pollMs.slow;
+  }
+  /** Nothing of anybody else is here yet. */
+  get #isAwaited(): boolean {
+    const { connection, replica } = this.#context;
+    return connection.isOffered === true && replica.status().devices.length === 0;
+  }
+
+  #updateWatch(): void {
+    const { connection, jobs, options, replica, runtime, setting } = this.#context;
+    const expectsParts = setting.isOn || (this.#isAwaited && !runtime.locks.state.isFounder);
+    const isWanted =
+      expectsParts && replica.isOnline && !options.isUnattended && this.#exchange.failure !== 'locked';
+    const server = isWanted ? connection.watchable : undefined;
+    if (server === this.#watch?.server) return;
+    this.unwatch();
+    if (server === undefined) return;
+    const events = {
+      opened: () => this.#fetchIf(() => true),
+      announced: (announcement: Announcement) => this.#onAnnouncement(announcement),
+      lost: () => this.job.runWithin(pollMs.quick),
+    };
+    this.#watch = new MailboxWatch(runtime.platform, server, this.#exchange.keys.name, events, jobs.signal);
+  }
+
+  #onAnnouncement(announcement: Announcement): void {
+    const { jobs } = this.#context;
+    const exchange = this.#exchange;
+    void jobs.attempt('reading a label', () => exchange.hear(announcement));
+    if (this.#announced.push(announcement) > 1) return;
+    jobs.after(announcedMs, () =>
+      this.#fetchIf(() => this.#announced.splice(0).some(({ id }) => exchange.isNews(id))),
+    );
+  }
+
+  /** It uploads nothing: two people who type would answer each other's uploads without a pause. */
+  #fetchIf(isDue: () => boolean): void {
+    void this.job.between('fetching from the mailbox', async () => {
+      const isDone = !isDue() || (await this.#exchange.fetchOnly());
+      if (!isDone && !this.job.isBackingOff) void this.job.run();
+      else if (!this.#exchange.isAtRest) this.job.runWithin(pollMs.quick);
+    });
+  }
+}
+
+const factsOf = ({ replica: { delivered, history, isBatching, isOnline } }: MailboxContext) => ({
+  length: delivered.length,
+  isOnline,
+  isBatching,
+  isPromised: history?.promised !== undefined,
+});

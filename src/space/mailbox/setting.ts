@@ -1,0 +1,50 @@
+/** Whether the space uses a mailbox, and whether this device may upload to it (MAIL12). It outlives keys. */
+import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { mailboxEntryOf, writeMailboxEntry } from './entry.ts';
+
+export class MailboxSetting {
+  /** It was switched off here, and the others must still learn that from the mailbox. */
+  isSigningOff = false;
+  readonly #runtime: SpaceRuntime;
+  readonly #catalogueId: DocumentId;
+
+  constructor(runtime: SpaceRuntime) {
+    this.#runtime = runtime;
+    this.#catalogueId = catalogueIdOf(nobleCrypto, runtime.spaceId);
+  }
+
+  get catalogue(): Document {
+    return this.#runtime.replica.document(this.#catalogueId);
+  }
+  get entry(): unknown {
+    return mailboxEntryOf(this.catalogue);
+  }
+  get isOn(): boolean {
+    return typeof this.entry === 'string';
+  }
+  get wasEverOn(): boolean {
+    return this.entry !== undefined;
+  }
+  get hasCodes(): boolean {
+    return this.catalogue.root.has('recovery');
+  }
+  get uploads(): boolean {
+    return (this.isOn || this.isSigningOff) && this.mayPut;
+  }
+  /** A device that has yet to move neither uploads nor withdraws anything (ERASE3, ERASE5). */
+  get mayPut(): boolean {
+    const { isReader, gate, history } = this.#runtime.replica;
+    // What builds on promised history could be useless to everybody else (MAIL18).
+    return !isReader && history?.promised === undefined && gate?.isBehind !== true;
+  }
+
+  /** `entry`: the server's address, or false for off. */
+  write(entry: string | false): void {
+    const { driver } = this.#runtime;
+    this.isSigningOff = entry === false;
+    driver.transact(this.#catalogueId, catalogue => writeMailboxEntry(catalogue, entry, driver.replica));
+  }
+}

@@ -268,6 +268,7 @@ test('[MAIL22] a device with a fast clock is lost during a new link, and its own
   await page.close();
   const ana = await Writer.open(page.context(), page.url());
   await press(ana.page, 'Go on from this copy…');
+  await expect(ana.page.getByRole('dialog')).toContainText('Access has changed since this copy was made');
   await pressAndFollow(ana, 'Ask the others to go along');
   await ana.append(' sings');
   await button(ana, 'Share').click();

@@ -7,10 +7,10 @@ export async function makeLock(
   session: SpaceSession,
   locks: Locks,
   wanted: Omit<NewLock, 'name'>,
-): Promise<LockRefusal | undefined> {
+): Promise<LockRefusal | 'unconfirmed' | undefined> {
   try {
     const made = await locks.lock({ ...wanted, name: session.profile().name });
-    if (!made.ok) return made.reason;
+    if (!made.ok) return made.isSigned ? 'unconfirmed' : made.reason;
   } catch (error) {
     console.error(error);
     return 'not-kept';

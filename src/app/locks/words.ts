@@ -4,6 +4,7 @@ import type { LockRefusal } from '../../space/locks/locks.ts';
 import { countOf, listOf } from '../../ui/quantities.ts';
 import { dayOf, whenOf } from '../../ui/when.ts';
 import type { Reason } from './staying.ts';
+import type { MailboxStatus } from '../../space/mailbox/mailbox.ts';
 
 export type Pair = readonly [strong: string, rest: string];
 
@@ -116,8 +117,12 @@ export const words = {
       'The others are asked whether they go along with you, and send nothing from then until they answer. Those who say no stay behind.',
     offerCopy: 'An always-on copy can’t be asked: start it with a new link afterwards.',
     offerYes: 'Ask the others to go along',
-    unseenGuests:
-      'The mailbox didn’t answer. Anyone who has joined through it since its last answer isn’t listed here, and would be shut out too.',
+    unseenGuests: ({ failure, localError }: MailboxStatus): string => {
+      if (failure === 'locked')
+        return 'Access has changed since this copy was made. Anyone who has joined since then isn’t listed here, and would be shut out too.';
+      const isSilent = (failure ?? 'unreachable') === 'unreachable' && localError === undefined;
+      return `The mailbox ${isSilent ? 'didn’t answer' : 'couldn’t be read'}. Anyone who has joined through it since its last answer isn’t listed here, and would be shut out too.`;
+    },
     stays: 'Who stays',
     own: 'This device',
     ownLine: 'Always stays',
@@ -200,6 +205,7 @@ export const words = {
 
   refused: {
     reader: 'This device can only read.',
+    unconfirmed: 'The change hasn’t taken effect yet. Reload this page, and check in People who has access.',
     moving: 'Access is being changed already.',
     'not-kept': 'This device can’t save right now, so nothing was changed. Free some space and try again.',
     'too-many': 'That many devices can’t stay. Remove some.',
@@ -230,6 +236,11 @@ export const words = {
       `${name} changed who has access ${onDay(wallMs)}, which ended your reading link.`,
       `You keep your copy, but get no more changes. Ask ${name} for a new link.`,
     ],
+    split: (name: string, wallMs: number): Pair => [
+      'This space has split in two.',
+      `Another copy went on alone ${onDay(wallMs)}, under the name ${name}, and doesn’t get what you write here.`,
+    ],
+    rejoin: 'To bring them together, choose one copy and open its link on the other device.',
     wentAlone: (name: string, wallMs: number): Pair => [
       `${name} went on without this device ${onDay(wallMs)}.`,
       `Nobody else is known to have gone along. What you write and confirm here no longer reaches ${name}, so a place can be booked twice. To follow, ask ${name} for a new link.`,

@@ -131,6 +131,7 @@ export class WsLocks extends LitElement {
     if (role === 'entering') return this.hasLasted ? line(words.entering) : undefined;
     if (isErasing) return line(all.erase.behind);
     return (
+      this.#split(session, state) ??
       this.#reported(session, state) ??
       this.#noRoom(session) ??
       this.#declined(session, state) ??
@@ -199,6 +200,11 @@ export class WsLocks extends LitElement {
     return keptChoice(key) === about || this.closed.has(key + about)
       ? undefined
       : this.#button(all.close, close);
+  }
+
+  #split(session: SpaceSession, { split }: LockState): Line | undefined {
+    const close = split && this.#closer(session, 'split', split.deviceId);
+    return close && line(words.split(nameOf(split.name), split.wallMs), close, words.rejoin);
   }
 
   #declined(session: SpaceSession, { declined }: LockState): Line | undefined {

@@ -291,10 +291,11 @@ export class WsNewLock extends LitElement {
     const count =
       rows === undefined ? words.reads : words.count(staying.length + 1, rows.length + 1, open.length);
     const hasCopy = rows?.some(row => row.isAlwaysOn && staying.includes(row.deviceId)) === true;
+    const mailbox = session.mailbox?.view;
     const mayMissGuests =
-      rows !== undefined && question.type !== 'reading' && session.mailbox?.view.areGuestsKnown === false;
+      rows !== undefined && question.type !== 'reading' && mailbox?.areGuestsKnown === false;
     const warning =
-      `${mayMissGuests ? words.unseenGuests : ''} ${this.warningFor(this.#those(false))}`.trim();
+      `${mayMissGuests ? words.unseenGuests(mailbox) : ''} ${this.warningFor(this.#those(false))}`.trim();
     const endsGuestLinks = question.type === 'reading' ? '' : guestLinksWarning(session);
     const keepOpen = (): void => {
       this.chosen = new Map([...this.chosen, ...open.map(deviceId => [deviceId, true] as const)]);

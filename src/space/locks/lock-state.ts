@@ -69,7 +69,7 @@ function founderOf(replica: Replica, holder: Holder, { line: [first] }: Successi
   return founderBySecret(replica, firstSecret, fromHex(device));
 }
 
-function signedOf({ signer, name, batch }: Lock): LockSigner {
+export function signedOf({ signer, name, batch }: Lock): LockSigner {
   return { deviceId: deviceOf(signer), name, wallMs: batch.stamp.wallMs };
 }
 

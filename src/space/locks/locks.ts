@@ -79,6 +79,8 @@ export interface LockState {
   /** A later lock does not list this device: it was removed, or its link is an old one. */
   readonly leftOut: LockSigner | undefined;
   readonly leftBehind: LeftBehind | undefined;
+  /** This device has gone on alone, and so has another copy. Nothing reaches that one. */
+  readonly split?: LockSigner;
   readonly offer: Offer | undefined;
   /** An offer that was declined here. `canAccept` is false while accepting it would undo a removal. */
   readonly declined?: Offer & { readonly canAccept: boolean };
@@ -136,7 +138,7 @@ export interface NewLock {
   readonly withdrawsAtOnce?: boolean;
 }
 
-/** A refusal has signed nothing. `not-kept`: the disk refuses. `too-many`: more devices than a lock can list. */
+/** A refusal without `isSigned` has signed nothing. `not-kept`: the disk refuses. `too-many`: more devices than a lock can list. */
 export type LockRefusal = 'reader' | 'moving' | 'not-kept' | 'too-many' | 'new-device';
 
 /**
@@ -164,8 +166,13 @@ export interface Locks {
   /**
    * Signs a new lock, which ends every link made before. If this device is no admin, or removes one
    * and is not the founder, it is an offer to the others. Afterwards the space opens again under the new key (`isMoving`).
+   * `isSigned`: the lock is in the log, but this device has not followed it within half a minute. It still may.
    */
-  lock(lock: NewLock): Promise<{ readonly ok: true } | { readonly ok: false; readonly reason: LockRefusal }>;
+  lock(
+    lock: NewLock,
+  ): Promise<
+    { readonly ok: true } | { readonly ok: false; readonly reason: LockRefusal; readonly isSigned?: true }
+  >;
   /** Lets a device make locks too, until it is removed. False unless this one is an admin and that one may write. */
   addAdmin(deviceId: DeviceId): Promise<boolean>;
   /**

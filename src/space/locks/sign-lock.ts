@@ -5,7 +5,7 @@ import { lockDevicesMax } from '../../base/limits.ts';
 import { newLock, writersIn } from '../../replica/locks/new-lock.ts';
 import { lockChanceBytes, keyHashOf } from '../../sync/locks/lock-keys.ts';
 import type { PublicKey } from '../../sync/locks/records.ts';
-import { until } from '../until.ts';
+import { within } from '../until.ts';
 import { writeCuts, writeLineage } from './lock-context.ts';
 import { deviceOf } from './lock-state.ts';
 import type { LockRefusal, LockState, NewLock } from './locks.ts';
@@ -14,6 +14,9 @@ import { tellOlderTabs } from './older-tabs.ts';
 import { keysOf, type SpaceCredentials } from './opening.ts';
 import { type AccessParts, termsFor } from './removal.ts';
 import { ignoreExpected } from '../runtime/failures.ts';
+
+/** A device follows its own lock once that is stored, unless another lock outranks it. */
+const followedWithinMs = 30_000;
 
 /** What a lock takes over from a rival root. */
 export interface Merged {
@@ -32,7 +35,7 @@ interface Request extends NewLock {
 export async function signLock(
   locks: AccessParts & { readonly state: LockState; isListedLater(deviceId: DeviceId): boolean },
   request: Request,
-): Promise<LockRefusal | undefined> {
+): Promise<LockRefusal | 'unconfirmed' | undefined> {
   const { admins, codes, state, statements } = locks;
   const { stay, leave, name, keepsLink = false, held, hasMoved, merged, erases } = request;
   const { ciphers, driver, platform, spaceId } = admins.context;
@@ -87,6 +90,6 @@ export async function signLock(
   };
   driver.record(newLock(ciphers, wish, chance));
   // It cannot be refused any more. If the disk refuses it, the status says so and it is tried again.
-  await until(driver, () => hasMoved() || isRefused());
-  return undefined;
+  const isSettled = await within(platform, followedWithinMs, driver, () => hasMoved() || isRefused());
+  return isSettled ? undefined : 'unconfirmed';
 }

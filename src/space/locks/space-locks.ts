@@ -49,7 +49,7 @@ import type { Platform } from '../runtime/platform.ts';
 import { until } from '../until.ts';
 import { rootsByAdmins } from './admin-offers.ts';
 import { readCandidates } from './candidates.ts';
-import { deviceOf, lockStateOf, offerOf } from './lock-state.ts';
+import { deviceOf, lockStateOf, offerOf, signedOf } from './lock-state.ts';
 import type { Candidate, Locks, LockState, NewLock } from './locks.ts';
 import { OldRooms, type EnterOldRoom } from './old-rooms.ts';
 import { ciphers, type SpaceCredentials } from './opening.ts';
@@ -64,6 +64,7 @@ import type { DeviceId } from '../../base/ids.ts';
 import { Statements } from './statements.ts';
 import { KnownTerms } from './terms.ts';
 import type { Jobs } from '../runtime/jobs.ts';
+import { hasGoneOnAlone, splitOf } from './split.ts';
 
 export interface LocksHost {
   readonly driver: ReplicaDriver;
@@ -97,6 +98,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   #keyring: Keyring;
   #next: Succession = { line: [] };
   #leftBehind: LeftBehind | undefined;
+  #split: Lock | undefined;
   #adminRoots: ReadonlySet<Root> = new Set();
   /** The offer that could still be accepted (LOCK39). */
   #declined: LockTransition | undefined;
@@ -191,6 +193,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
         declined: { ...describe(this.#declined), canAccept: this.#canAccept(this.#declined) },
       }),
       ...(reportedLost.length > 0 && { reportedLost }),
+      ...(this.#split && { split: signedOf(this.#split) }),
     };
     if (this.#state === undefined || JSON.stringify(state) !== JSON.stringify(this.#state))
       this.#state = state;
@@ -257,6 +260,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     const refusal = hasMoved()
       ? 'moving'
       : await signLock(this, { ...wanted, held, hasMoved, merged, erases });
+    if (refusal === 'unconfirmed') return { ok: false, reason: 'moving', isSigned: true };
     return refusal === undefined ? { ok: true } : { ok: false, reason: refusal };
   }
 
@@ -389,7 +393,10 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   }
 
   earlierKeys(): EarlierKey[] {
-    return earlierKeysOf(this.admins.context, this.#keyring, this.state.lock, this.#evidence);
+    const keys = earlierKeysOf(this.admins.context, this.#keyring, this.state.lock, this.#evidence);
+    return hasGoneOnAlone(this.#holder, this.#next.line)
+      ? keys.map(key => ({ ...key, mayHaveRivals: true }))
+      : keys;
   }
   answerPasted(offer: string): Promise<string | undefined> {
     return this.#rooms.answerPasted(offer);
@@ -459,7 +466,8 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
       ? successionOf(this.#holder, locks)
       : successionWithoutRivals(driver.replica, this.#holder, locks));
     const leftBehind = (this.#leftBehind = leftBehindOf(this.#holder, locks, receipts));
-    const needed = [...new Set([...newsOf(next, leftBehind), ...this.#offered])];
+    this.#split = splitOf(driver.replica, this.#held.spaceId, this.#holder, next.line, locks);
+    const needed = [...new Set([...newsOf(next, leftBehind), ...this.#offered].concat(this.#split ?? []))];
     const news = this.#withTerms(needed);
     this.#heard.trim([...next.line, ...needed]);
     if (this.isPaused !== wasPaused) queueMicrotask(() => this.#pauseChanged());

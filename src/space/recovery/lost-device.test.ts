@@ -393,6 +393,32 @@ test(
   }),
 );
 
+test(
+  '[LOCK42] two copies that go on alone each learn of the other, until one opens the other’s link',
+  story(async ({ world, ana, code }) => {
+    await ana.openAll();
+    refuse(world, ({ isLock }) => !isLock);
+    await ana.remove(clubOn(ana), []);
+    await ana.crash();
+    world.host.intercept = undefined;
+    const one = await recovered(world, code, 'copy');
+    const other = await recovered(world, code, 'copy');
+    const splits = () => [one, other].map(copy => locksOn(copy).state.split?.deviceId);
+    await Promise.all([one, other].map(copy => locksOn(copy).lock({ stay: [], name: 'Ana' })));
+    await world.sleep(20_000);
+    expect(splits()).toEqual([other.deviceId, one.deviceId]);
+    clubOn(other).append(' apart');
+    await world.sleep(1000);
+    await other.close();
+    clubOn(other).openLink(clubOn(one).runtime.locks.shareLink());
+    await other.openAll();
+    await world.sleep(5000);
+    locksOn(other).answer(true);
+    await world.sleep(20_000);
+    expect([clubOn(one).page.text(), ...splits()]).toEqual(['Club apart', undefined, undefined]);
+  }),
+);
+
 test('the two versions of a printed code are told apart', () => {
   const secret = newCodeSecret(length => new Uint8Array(length));
   expect(([1, 2] as const).map(version => parseCode(formatCode(secret, 'a.org', version))?.version)).toEqual([

@@ -1,8 +1,11 @@
 /** What the mailbox promises, one story each. The `year` scenario searches their combinations. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Member } from '../../sim/year/member.ts';
 import { dayMs, inClub, keepOnly, visit } from './club.testing.ts';
 import { MemoryBlob } from '../../sim/year/file-store.ts';
+import { AssertionError } from '../../base/assert.ts';
+import { Rights } from '../../sim/year/rights.ts';
+import { Exchange } from '../../mailbox/exchange.ts';
 
 test.each([0, 200])(
   '[MAIL10] a removal outlives a folder that is lost after %i days',
@@ -49,7 +52,8 @@ test('nothing is promised about a removal while the host does not answer', () =>
 test('[MAIL13] the others learn that a full mailbox lacks changes, until these arrive', () =>
   inClub(async ({ ana, bo }, world) => {
     world.host.limits.mailboxMegabytes = 0;
-    await visit(world, ana, 'refused');
+    const refused = 'refused'.repeat(1000);
+    await visit(world, ana, refused);
     await bo.visit();
     expect(await bo.mailbox.sync()).toMatchObject({ isIncomplete: true });
     expect(bo.promises.canClose).toBe(false);
@@ -58,7 +62,7 @@ test('[MAIL13] the others learn that a full mailbox lacks changes, until these a
     await visit(world, ana);
     await bo.visit();
     await bo.mailbox.sync();
-    expect([bo.page.text(), bo.promises.canClose]).toEqual(['#refused', true]);
+    expect([bo.page.text(), bo.promises.canClose]).toEqual([`#${refused}`, true]);
   }));
 
 test('[MAIL13] a device that has the new key, but not what the lock builds on, promises guests nothing', () =>
@@ -162,4 +166,77 @@ test('[MAIL12] switching off while offline reaches the mailbox at a later visit,
     await visit(world, ana);
     await visit(world, bo);
     expect([bo.mailbox.status.isOn, bo.page.text()]).toEqual([false, '#']);
+  }));
+
+test('[MAIL20] a round that began under the old key does not move a code’s pointer', () =>
+  inClub(async ({ ana, bo }, world) => {
+    const checked = vi.fn();
+    ana.write('<1>');
+    await new Rights(world, checked).codeOutlasts(ana, async () => {
+      ana.line = { delayMs: 1500, uploadBytesMax: 3000 };
+      await ana.runtime.locks.lock({ stay: [bo.runtime.replica.deviceId], name: 'Ana' });
+      void ana.mailbox.sync();
+      await world.sleep(60_000);
+    });
+    expect(checked).toHaveBeenCalledOnce();
+  }));
+
+test('[MAIL7] a small edit gets through a line that breaks off the merged part', () =>
+  inClub(async ({ ana }, world) => {
+    ana.line = { delayMs: 20, uploadBytesMax: 600 };
+    ana.append('a');
+    await world.sleep(6000);
+    expect(ana.mailbox.status).toMatchObject({ isCurrent: true, failure: undefined });
+  }));
+
+test(
+  '[MAIL10] noted locks are renewed in time, and all come back after a loss, even across a crash',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo }, world) => {
+      const earlier: string[] = [];
+      const locked = () => earlier.filter(name => world.host.partsOf(name).some(({ isLock }) => isLock));
+      while (earlier.length < 6) {
+        earlier.push(ana.mailboxName);
+        await keepOnly(world, ana, bo);
+      }
+      await ana.runtime.close();
+      for (const days of [5, 50, 5, 50]) {
+        await world.sleep(days * dayMs);
+        await world.host.mailboxes.sweep();
+        expect(locked()).toEqual(earlier);
+        await visit(world, ana);
+      }
+      world.host.folder.clear();
+      await ana.visit();
+      while (locked().length === 0) await world.sleep(5);
+      await ana.crash();
+      await visit(world, ana);
+      expect(locked()).toEqual(earlier);
+    }),
+);
+
+test('a bug is reported with its cause and not blamed on the host, and the next round goes on', () =>
+  inClub(async ({ ana }, world) => {
+    const cause = new AssertionError('planted');
+    const report = vi.spyOn(ana.runtime.platform, 'reportError').mockReturnValue();
+    const upload = vi.spyOn(Exchange.prototype, 'upload').mockImplementation(() => {
+      throw cause;
+    });
+    expect(await ana.mailbox.sync().finally(() => upload.mockRestore())).toMatchObject({
+      localError: 'planted',
+    });
+    expect(report.mock.calls).toMatchObject([[{ cause }]]);
+    await world.sleep(5000);
+    expect(ana.mailbox.status.failure).toBeUndefined();
+  }));
+
+test('a lock that is not followed ends without success', () =>
+  inClub(async ({ ana: { runtime } }) => {
+    vi.spyOn(await runtime.locks.load(), 'onEffect').mockReturnValue();
+    expect(await runtime.locks.lock({ stay: [], name: 'Ana' })).toEqual({
+      ok: false,
+      reason: 'moving',
+      isSigned: true,
+    });
   }));

@@ -1,0 +1,34 @@
+/**
+ * Two copies of a space can each go on alone, from a backup or a recovery code. Neither signer is a writer on the
+ * other side, so neither lock is an offer there, and both would look complete (LOCK42).
+ */
+import type { SpaceId } from '../../base/ids.ts';
+import type { Replica } from '../../replica/replica.ts';
+import type { LockChain } from '../../sync/locks/access.ts';
+import type { Lock } from '../../sync/locks/records.ts';
+import { isFounders, type Holder } from '../../sync/locks/succession.ts';
+import { lineageIn } from './lock-context.ts';
+import { deviceOf } from './lock-state.ts';
+
+/** This device has started a root that does not go back to the founder. */
+export const hasGoneOnAlone = (holder: Holder, line: LockChain): boolean =>
+  line[0]?.signer === holder.device && !isFounders(holder, line);
+
+/** The first lock of the other copy. Anybody with an old link could sign one, so it is only shown. */
+export function splitOf(
+  replica: Replica,
+  spaceId: SpaceId,
+  holder: Holder,
+  line: LockChain,
+  heard: readonly Lock[],
+): Lock | undefined {
+  if (!hasGoneOnAlone(holder, line)) return undefined;
+  const members = new Set(replica.status().devices.map(({ deviceId }) => deviceId));
+  const isStranger = ({ signer }: Lock): boolean =>
+    holder.writers?.has(signer) === false &&
+    !members.has(deviceOf(signer)) &&
+    !replica.removedDevices.includes(deviceOf(signer));
+  const isEarlierRoot = ({ batch }: Lock): boolean =>
+    lineageIn(replica, spaceId).some(one => one.batch.id === batch.id);
+  return heard.findLast(lock => lock.before.length === 0 && isStranger(lock) && !isEarlierRoot(lock));
+}

@@ -93,7 +93,7 @@ const appOrder = [
     severity: 'error',
     from: { path: '^src/app/chunks\\.ts$' },
     to: {
-      pathNot: ['^src/app/session/', '^src/ui/', '^src/space/(runtime/(retry|platform)|web/system)\\.ts$'],
+      pathNot: ['^src/app/session/', '^src/ui/', '^src/space/(runtime/(jobs|platform)|web/system)\\.ts$'],
       dependencyTypesNot: ['dynamic-import'],
     },
   },

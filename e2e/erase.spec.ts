@@ -336,7 +336,7 @@ test('[ERASE22] erasing lists the files that no document links, and takes only t
   await dialog.getByLabel('Erase zebraNAME.txt').check();
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme });
-    await page.screenshot({ path: join(outputDir, `${colorScheme}.png`) });
+    await page.screenshot({ path: join(outputDir, `${colorScheme}.png`), animations: 'disabled' });
   }
   await button(ana, 'Erase history').click();
   await expect(notice(ana)).toContainText('You erased the history', soon);

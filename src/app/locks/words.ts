@@ -210,7 +210,7 @@ export const words = {
     'not-kept': 'This device can’t save right now, so nothing was changed. Free some space and try again.',
     'too-many': 'That many devices can’t stay. Remove some.',
     'new-device': 'Another device has just joined, so nothing was changed. Choose whether it stays.',
-  } satisfies Record<LockRefusal, string>,
+  } satisfies Record<LockRefusal | 'unconfirmed', string>,
 
   notices: {
     label: 'Access to this space',

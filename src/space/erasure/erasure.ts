@@ -199,7 +199,7 @@ export class Erasure {
       this.#reached = generation;
       this.#failures = 0;
     });
-    if (moved.ok) return;
+    if (moved.ok || jobs.signal.aborted) return;
     console.warn('The erased history cannot be deleted yet:', moved.error);
     this.#failed();
   }

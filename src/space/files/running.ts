@@ -70,10 +70,10 @@ export class Running {
       },
       hash: (bytes, answer) => void this.hash(bytes).then(hash => answer(toHex(hash))),
       read: (id, index, answer) =>
-        void store.read(id, index).then(
-          piece => answer(piece ?? 'missing'),
-          () => answer('failed'),
-        ),
+        void files.host
+          .jobs()
+          .attempt('reading a file', () => store.read(id, index))
+          .then(read => answer(read.ok ? (read.value ?? 'missing') : 'failed')),
       update: (id, change, answer) =>
         void store.update(id, change).then(result => {
           if (change.type === 'piece') this.#freeBytes -= change.bytes.length;

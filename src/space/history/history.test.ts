@@ -512,7 +512,9 @@ story('[SYNC121] an answer that the disk cannot give has no end, and only 16 wai
 story(
   '[SYNC122] looking back reports a failing disk, reads the log, and drops it a minute later',
   async (scene, ana) => {
-    const failing = vi.spyOn(ana.store, 'readPacks').mockRejectedValue(new Error('EIO'));
+    const failing = vi
+      .spyOn(ana.store, 'readPacks')
+      .mockRejectedValue(new DOMException('EIO', 'UnknownError'));
     await expect(logOf(ana)).rejects.toMatchObject({ name: 'UnreadableLog' });
     failing.mockRestore();
     await scene.settle(11_000);

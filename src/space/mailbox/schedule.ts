@@ -19,6 +19,8 @@ const pollMs = { quick: 15_000, slow: 60_000 };
 const announcedMs = 500;
 /** Between two steps of archiving, so that the page and the line get a pause. */
 const archiveRestMs = 500;
+/** A longer gap between two ticks means that the device has slept. */
+const sleptMs = 30_000;
 
 /** The changes since the last upload began. Own ones set the time for all. */
 type Pending = { readonly type: 'none' } | { readonly type: 'own' | 'others'; readonly sinceMs: number };
@@ -32,6 +34,8 @@ export class MailboxSchedule {
   readonly #announced: Announcement[] = [];
   #pending: Pending = { type: 'none' };
   #watch: MailboxWatch | undefined;
+  /** By the wall clock: the monotonic one, and with it every timer, may stop during sleep. */
+  #tickedMs = Infinity;
   /** As of the replica's last step. */
   #seen: ReturnType<typeof factsOf>;
 
@@ -54,7 +58,7 @@ export class MailboxSchedule {
     this.#seen = now;
     if (!isBack && !hasGrown && now.isOnline === before.isOnline && now.isBatching === before.isBatching)
       return;
-    if (!now.isOnline) this.unwatch();
+    if (!now.isOnline) this.#unwatch();
     const hasFirstCode = runtime.locks.loaded === undefined && setting.hasCodes;
     if (isBack || hasFirstCode || (setting.isOn && !wasOn)) {
       this.#exchange.doubt();
@@ -73,8 +77,21 @@ export class MailboxSchedule {
       });
   }
 
-  /** The next round opens another socket. */
-  unwatch(): void {
+  tick(): void {
+    const wallMs = this.#context.runtime.platform.clock.wallMs();
+    if (wallMs - this.#tickedMs > sleptMs) this.wake();
+    this.#tickedMs = wallMs;
+  }
+
+  /** After sleep or a time in the background, when the socket may have died without a sign. The round opens another. */
+  wake(): void {
+    if (!this.#context.setting.isOn) return;
+    this.#unwatch();
+    this.#exchange.doubt();
+    void this.job.run();
+  }
+
+  #unwatch(): void {
     this.#watch?.close();
     this.#watch = undefined;
   }
@@ -129,7 +146,7 @@ export class MailboxSchedule {
       expectsParts && replica.isOnline && !options.isUnattended && this.#exchange.failure !== 'locked';
     const server = isWanted ? connection.watchable : undefined;
     if (server === this.#watch?.server) return;
-    this.unwatch();
+    this.#unwatch();
     if (server === undefined) return;
     const events = {
       opened: () => this.#fetchIf(() => true),

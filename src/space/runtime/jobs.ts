@@ -18,7 +18,7 @@ export const backoffMs = (failures: number): number =>
 
 export type JobSystem = Pick<System, 'after' | 'clock' | 'reportError'>;
 /** Work that waits must check `signal` before it acts again. */
-type Work<Value = unknown> = (signal: AbortSignal) => Promise<Value>;
+type Work<Value = unknown> = (signal: AbortSignal) => Promise<Value> | Value;
 export type Attempt<Value> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly error: unknown };

@@ -52,7 +52,12 @@ export class LocksService implements Locks, Service {
       driver,
       platform,
       jobs: () => runtime.jobs,
-      enterOldRoom,
+      // A room drops what its handler throws.
+      enterOldRoom: (keys, servers, events) =>
+        enterOldRoom(keys, servers, {
+          ...events,
+          note: (from, text) => void runtime.jobs.attempt('reading a note', () => events.note(from, text)),
+        }),
       trustsLinks: this.#options.trustsLinks === true,
       catchUp: () => this.catchUp?.(),
       reopen: () => runtime.reopen('key-changed'),

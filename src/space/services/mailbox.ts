@@ -185,14 +185,12 @@ export class MailboxService implements Mailbox, Service {
   onHostEvent(event: HostEvent): void {
     if (event !== 'visibility') return;
     const { schedule } = this.#session;
-    const { isCurrent, isFirstFetchDone, isOn } = this.#status;
-    if (!this.#runtime.platform.host.isVisible()) {
-      if (this.#shared.setting.uploads && isFirstFetchDone && !isCurrent) schedule.uploadNow();
-    } else if (isOn) {
-      // A phone may have dropped the socket without a sign.
-      schedule.unwatch();
-      void this.sync();
-    }
+    const { isCurrent, isFirstFetchDone } = this.#status;
+    if (this.#runtime.platform.host.isVisible()) schedule.wake();
+    else if (this.#shared.setting.uploads && isFirstFetchDone && !isCurrent) schedule.uploadNow();
+  }
+  tick(): void {
+    this.#session.schedule.tick();
   }
 
   /** Uploads what is left, as far as that goes quickly, and closes. */

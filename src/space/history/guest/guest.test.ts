@@ -54,7 +54,9 @@ story(
   [],
   async (scene, guest) => {
     const { ana } = scene;
-    const failing = vi.spyOn(ana.store, 'readPacks').mockRejectedValue(new Error('EIO'));
+    const failing = vi
+      .spyOn(ana.store, 'readPacks')
+      .mockRejectedValue(new DOMException('EIO', 'UnknownError'));
     const runtime = await guest.open();
     await until(runtime.driver, () => guest.page.text() === typed);
     guest.append('b');
@@ -102,7 +104,7 @@ story(
 
 story('[START2] the page verifies if its Worker does not load', ['rest'], async (scene, guest) => {
   const { platform, replica } = await guest.open();
-  const verifier = vi.fn(() => Promise.reject(new Error('offline')));
+  const verifier = vi.fn(() => Promise.reject(new TypeError('Failed to fetch dynamically imported module')));
   Object.assign(platform.load, { verifier });
   await scene.settle(20_000);
   expect([verifier.mock.calls.length, guest.page.text(), replica.verification.type]).toEqual([

@@ -98,8 +98,8 @@ async function showsLaterFeatures(
     .toEqual(expect.arrayContaining(typed.lines));
   if (table !== undefined) {
     await open(page, table.name);
-    const rows = table.rows.map(row => new RegExp(row.split(/, | \/ /).join('[^]*')));
-    await expect(page.getByRole('main').getByRole('row')).toContainText(rows);
+    const cells = table.rows.flatMap(row => row.split(/, | \/ /));
+    await expect(page.getByRole('textbox', { name: 'Page' })).toContainText(new RegExp(cells.join('\\W*')));
   }
   if (board.card === undefined) return;
   await open(page, board.name);

@@ -59,7 +59,7 @@ export class Running {
   }
 
   #portsOf(store: FileStore): FilePorts {
-    const { mesh, list, driver, isProtected, system } = this.#files.host;
+    const { mesh, list, driver, isProtected, jobs, system } = this.#files.host;
     return {
       clock: system.clock,
       random: system.random,
@@ -70,8 +70,7 @@ export class Running {
       },
       hash: (bytes, answer) => void this.hash(bytes).then(hash => answer(toHex(hash))),
       read: (id, index, answer) =>
-        void files.host
-          .jobs()
+        void jobs()
           .attempt('reading a file', () => store.read(id, index))
           .then(read => answer(read.ok ? (read.value ?? 'missing') : 'failed')),
       update: (id, change, answer) =>

@@ -98,8 +98,10 @@ async function showsLaterFeatures(
     .toEqual(expect.arrayContaining(typed.lines));
   if (table !== undefined) {
     await open(page, table.name);
-    const cells = table.rows.flatMap(row => row.split(/, | \/ /));
-    await expect(page.getByRole('textbox', { name: 'Page' })).toContainText(new RegExp(cells.join('\\W*')));
+    const rows = page.getByRole('textbox', { name: 'Page' }).locator('tr');
+    const cellsOf = (all: Element[]) =>
+      all.map(row => [...row.children].map(cell => (cell as HTMLElement).innerText.trim()).join(', '));
+    await expect.poll(() => rows.evaluateAll(cellsOf)).toEqual(table.rows);
   }
   if (board.card === undefined) return;
   await open(page, board.name);

@@ -11,11 +11,11 @@ const plant = (name, fromSeed, says, file, ...edits) => ({
 });
 
 export const mailboxPlants = [
-  plant('copy-not-verified', 14, 'a copy of a known batch counts whatever its signature', EXCHANGE, [
+  plant('copy-not-verified', 17, 'a copy of a known batch counts whatever its signature', EXCHANGE, [
     'if (own !== undefined && equalBytes(own.signature, signature)) return true;',
     'if (own !== undefined) return true;',
   ]),
-  plant('voucher-not-verified', 11, 'any part may claim to be a writer’s', 'src/mailbox/parts.ts', [
+  plant('voucher-not-verified', 42, 'any part may claim to be a writer’s', 'src/mailbox/parts.ts', [
     "device: isVouched ? toHex(deviceKey) : ''",
     'device: toHex(deviceKey)',
   ]),
@@ -23,7 +23,7 @@ export const mailboxPlants = [
     'this.parts = parts;',
     'this.parts = parts = [...new Map([...this.parts, ...parts].map(part => [part.id, part])).values()];',
   ]),
-  plant('notes-believed', 9, 'a part is not fetched again after the disk has lost its batches', INVENTORY, [
+  plant('notes-believed', 21, 'a part is not fetched again after the disk has lost its batches', INVENTORY, [
     'runs.every(run => isLogged(log, run))',
     'runs.length >= 0',
   ]),

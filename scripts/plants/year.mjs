@@ -32,7 +32,7 @@ export const yearPlants = [
   assertionIn('bookings', 0, 'space/services/bookings', '#recordDeciders(): void {'),
   assertionIn('takeover', 0, 'space/services/takeover', '#replacesOriginal(): boolean {'),
   assertionIn('names', 0, 'space/services/names', 'flush(): void {'),
-  plant('pointer-moves-early', 12, 'a code leads to the new mailbox before that is filled', HANDOVER, [
+  plant('pointer-moves-early', 17, 'a code leads to the new mailbox before that is filled', HANDOVER, [
     'this.#phase.pointers : new Set()',
     'pointers : pointers',
   ]),

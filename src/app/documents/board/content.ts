@@ -19,6 +19,7 @@ import { directoryOf, selfOf } from '../../people/directory.ts';
 import { contextOf } from './items.ts';
 import { boardAsMarkdown, boardAsPaper, boardTables } from '../../../workspace/export/board-export.ts';
 import { cardFields, searchable } from '../../../workspace/model/fields.ts';
+import { cardValueEntries } from '../../../workspace/model/card-values.ts';
 import { dueOf } from './card-face.ts';
 import type { Upcoming } from '../kind.ts';
 
@@ -63,9 +64,7 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
       note: card.note,
       tags: card.tags,
       people: card.people.map(({ name }) => name),
-      ...(card.due !== undefined && { due: card.due }),
-      ...(card.isDone === true && { done: true }),
-      ...(card.isArchived === true && { archived: true }),
+      ...Object.fromEntries(cardValueEntries(card)),
       ...(card.commentCount !== undefined && {
         comments: card.comments?.map(({ by, wallMs, text }) => ({
           name: by.name,

@@ -497,7 +497,7 @@ module.exports = {
       'coursework',
       [
         src('base'),
-        '^src/(consistency/index|sim/event-heap|experiment/node-run)\\.ts$',
+        '^src/(consistency/(index|transactions/check)|sim/event-heap|experiment/node-run)\\.ts$',
         '^scripts/kill-tree\\.mjs$',
       ],
       'A student’s node runs in Node only. The Lab shares nothing with the runner but the format of a recording.',

@@ -32,6 +32,7 @@ export const FEATURES = [
   ['the always-on replica', 'headless', 'e2e/released-locks.spec.ts › c55d35de: the always-on folder'],
   ['released data, packs and checkpoints', 'space/history', 'e2e/released-locks.spec.ts › c55d35de: the always-on folder'],
   ['checking a student’s node', 'coursework', 'src/coursework/check.test.ts gossip without retries'],
+  ['checking logs and transactions', 'coursework', 'src/coursework/workloads/workloads.test.ts a store that aborts every write'],
   ['a student’s run in the Lab', 'lab', 'src/lab/page/lab-run.test.ts a run opens at its violation'],
   ['the Lab', 'lab', 'e2e/lab.spec.ts › one guesses'],
   ['the library in a page', 'peerloom/space peerloom/codemirror', 'e2e/examples.spec.ts › a to-do list'],

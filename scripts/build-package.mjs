@@ -13,6 +13,7 @@ import { dirname, join, sep } from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { hashesOfCurvesApart } from './build/hashes-of-curves-apart.mjs';
+import { nativesAtRunTime } from './build/natives-at-run-time.mjs';
 import { slimSimplePeer } from './build/slim-simple-peer.mjs';
 import { ROOT, binOf, run } from './run.mjs';
 import { ensureInstalled } from './setup.mjs';
@@ -77,7 +78,7 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
     configFile: false,
     logLevel: 'warn',
     publicDir: false,
-    plugins: forNode ? [] : [slimSimplePeer, hashesOfCurvesApart],
+    plugins: forNode ? [nativesAtRunTime] : [slimSimplePeer, hashesOfCurvesApart],
     // The Worker is inlined as a string, which the user's bundler cannot minify.
     worker: { rolldownOptions: { output: { minify: true } } },
     ssr: { noExternal: true, external: NOT_BUNDLED.filter(name => typeof name === 'string') },

@@ -11,6 +11,8 @@ import { diffText } from './text-diff.ts';
  * it during a `transact` is not part of that transaction.
  */
 export class SpaceText {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'SpaceText';
   /**
    * Used by our bindings for editors.
    * @internal

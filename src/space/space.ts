@@ -52,6 +52,8 @@ const statusSoonMs = 60;
  * returns it.
  */
 export class Space {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'Space';
   /** Who is here, with their names, colours and transient states. */
   readonly presence: Presence;
   /** Transient messages to one peer or all. */

@@ -85,6 +85,8 @@ export interface MailboxOptions {
 }
 
 export class MailboxService implements Mailbox, Service {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'Mailbox';
   readonly #runtime: SpaceRuntime;
   readonly #options: Required<MailboxOptions>;
   readonly #quietMs: number;

@@ -399,6 +399,7 @@ module.exports = {
         src('base', 'crdt', 'replica', 'space', 'bookings'),
         '^src/(ui/(values|time-span)|sync/crypto|net/webrtc/ed25519)\\.ts$',
         npm('(@types/)?papaparse'),
+        npm('@lezer'),
       ],
       'Pages, boards, polls and sheets without screens: the app and programs share them, also in Node.',
     ),
@@ -431,6 +432,29 @@ module.exports = {
       [src('experiment', 'ui'), LIT],
       'The Loom draws a recording, whether it came from the simulator or from a live tab.',
     ),
+    {
+      name: 'tools-read-shown-text',
+      comment:
+        'Only what draws, edits or repairs Markdown may parse it. Every other tool uses src/workspace/text/shown-text.ts and stored-text.ts.',
+      severity: 'error',
+      from: {
+        path: '^src/',
+        pathNot: [
+          TEST,
+          src('workspace/text', 'app/editor', 'app/merge/text'),
+          // The reading view, Review's versions, and the links of imported files.
+          '^src/app/(page/page-elements|merge/formatted|intake/references|history/past-view)\\.ts$',
+        ],
+      },
+      to: {
+        path: [
+          npm('@lezer'),
+          npm('@codemirror/language'),
+          src('workspace/text/syntax', 'app/editor/markup'),
+          '^src/app/editor/markdown\\.ts$',
+        ],
+      },
+    },
     ...appOrder,
     mayImport(
       'app',

@@ -158,7 +158,6 @@ export default defineConfig({
           include: [
             '@codemirror/commands',
             '@codemirror/language',
-            '@codemirror/search',
             '@codemirror/state',
             '@codemirror/view',
             '@lezer/common',

@@ -101,6 +101,16 @@ export class WsPage extends LitElement {
     return this.reading !== undefined;
   }
 
+  /** Copies the selection, or else the whole page. */
+  copyMarkdown(): void {
+    if (this.#open === undefined) return;
+    navigator.clipboard.writeText(this.#open.markdown()).then(
+      () => tell(this, 'remark-made', 'Copied as Markdown.'),
+      () =>
+        tell(this, 'remark-made', 'The browser did not allow copying. Export the page as Markdown instead.'),
+    );
+  }
+
   /** Searches the whole page. */
   async find(): Promise<void> {
     const { openFind } = await load.find();

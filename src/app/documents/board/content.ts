@@ -1,4 +1,5 @@
 import type { DocumentId } from '../../../base/ids.ts';
+import { shownText } from '../../../workspace/text/shown-text.ts';
 import type { Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
@@ -84,7 +85,9 @@ export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
     ...cards.map(card => ({
       key: card.key,
       from: 0,
-      text: [card.title, ...searchable<Card>(cardFields, card)].join(' · '),
+      text: [card.title, ...searchable<Card>(cardFields, { ...card, note: shownText(card.note).text })].join(
+        ' · ',
+      ),
     })),
   ]);
 }

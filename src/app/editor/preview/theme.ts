@@ -131,6 +131,8 @@ export const previewTheme = EditorView.theme({
     textAlign: 'inherit',
     scrollMargin: '64px 32px',
   },
+  '.md-table-box .md-bold': { fontWeight: 'bold' },
+  '.md-table-box .md-italic': { fontStyle: 'italic' },
   '&.cm-in-cell .cm-selectionLayer': { display: 'none' },
   '.md-table-box th': {
     background: 'var(--veil)',

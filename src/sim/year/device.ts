@@ -22,12 +22,14 @@ import { VirtualDisk } from './disk.ts';
 import { VirtualFileStore } from './file-store.ts';
 import { sealing } from './sealing.ts';
 
-/** Each way. */
-const requestMs = 20;
-
-const unsupported = (): never => {
-  throw new Error('a virtual world has no sockets');
-};
+/** A device's connection to the mailbox host. */
+export interface Line {
+  /** Each way. */
+  readonly delayMs: number;
+  /** Larger uploads break off. */
+  readonly uploadBytesMax: number;
+}
+export const goodLine: Line = { delayMs: 20, uploadBytesMax: Infinity };
 
 /** Real curves would take a third of a seed's time. */
 export const ciphers = { crypto: nobleCrypto, curves: hashCurves(nobleCrypto) };
@@ -46,8 +48,11 @@ export class VirtualDevice {
   runtime!: SpaceRuntime;
   /** It meets nobody and uploads nothing. */
   isProbe = false;
+  /** If not, it has only the mailbox. */
+  isLinking = true;
   /** As the app does. */
   startsFromCheckpoint = false;
+  line = goodLine;
   device: Device;
   #link: SpaceLink;
   protected readonly world: VirtualWorld;
@@ -151,11 +156,17 @@ export class VirtualDevice {
       network: {
         mesh,
         canMeet: true,
-        servers: { urls: ['ws://virtual/signal'], random: system.random, openSocket: unsupported },
+        servers: {
+          urls: ['ws://virtual/signal'],
+          random: system.random,
+          openSocket: (_url, first) =>
+            world.host.openSocket(first, run => void system.after(this.line.delayMs, run)),
+        },
         linkOf: fragment => `#${fragment}`,
         enter: room => {
           room.onNetworkReady(PeerNetwork);
-          if (!this.isProbe) mesh.renew(() => Promise.resolve(world.network.connect(this.name, room)));
+          if (this.isLinking && !this.isProbe)
+            mesh.renew(() => Promise.resolve(world.network.connect(this.name, room)));
         },
       },
       scheduler: {
@@ -201,12 +212,15 @@ export class VirtualDevice {
           ? Promise.resolve(concatBytes(key, bytes))
           : equalBytes(key, bytes.subarray(0, key.length))
             ? Promise.resolve(bytes.slice(key.length))
-            : Promise.reject(new Error('wrong key')),
+            : Promise.reject(new DOMException('wrong key', 'OperationError')),
       request: async (_server, request, signal) => {
         if (signal.aborted || (this.isProbe && request.type === 'put'))
           return { type: 'refused', reason: 'unreachable' };
-        await world.sleep(requestMs);
-        return host.request(request, this.name).finally(() => world.sleep(requestMs));
+        const { delayMs, uploadBytesMax } = this.line;
+        await world.sleep(delayMs);
+        if (request.type === 'put' && request.bytes.length > uploadBytesMax)
+          return { type: 'refused', reason: 'unreachable' };
+        return host.request(request, this.name).finally(() => world.sleep(delayMs));
       },
       notes: {
         read: () => Promise.resolve(this.disk.mailboxNotes),

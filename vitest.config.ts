@@ -158,6 +158,7 @@ export default defineConfig({
           include: [
             '@codemirror/commands',
             '@codemirror/language',
+            '@codemirror/search',
             '@codemirror/state',
             '@codemirror/view',
             '@lezer/common',

@@ -1,5 +1,6 @@
 /** What a program sees of a table whose rows the app has moved. */
 import { expect, onTestFinished, test } from 'vitest';
+import { opKey } from '../crdt/context.ts';
 import { options } from '../space/erasure/spaces.testing.ts';
 import { LabelWriter, headRow } from '../space/tables/labels.ts';
 import { TestNetwork } from '../space/testing.ts';
@@ -37,7 +38,7 @@ test.each([
   const { session, edits } = page.text;
   page.text.set(start);
   const ends = [0, kept.length - 1].map(n =>
-    keyOf(session.crdt().relativePosition(start.indexOf(kept) + n, 1).id!),
+    opKey(session.crdt().relativePosition(start.indexOf(kept) + n, 1).id!),
   );
   edits.documents.valuesOf(edits.catalogueId).transact(
     catalogue =>

@@ -1,4 +1,5 @@
 /** Finds and replaces in the text that a page shows. */
+import { SearchCursor } from '@codemirror/search';
 import type { ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
 import type { Stretch } from '../../space/codemirror/composition.ts';
 import type { Piece } from '../../workspace/text/positions.ts';
@@ -15,29 +16,35 @@ export interface Query {
 
 export interface Match extends Stretch {
   readonly pieces: readonly Piece[];
+  /** False if it ends inside a character, as "cafe" does in "café". */
+  readonly isWhole: boolean;
 }
 
 /** In the shown order. */
 export function matchesIn(state: EditorState, { text, matchesCase }: Query, countMax = Infinity): Match[] {
   if (text === '') return [];
   const shown = shownIn(state);
-  const spellings = [text, text.normalize('NFC'), text.normalize('NFD')].map(one =>
-    one.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\p{Zs}/gu, '\\p{Zs}'),
+  const cursor = new SearchCursor(
+    state.toText(shown.text),
+    text,
+    0,
+    undefined,
+    matchesCase ? undefined : one => one.toLowerCase(),
   );
   const matches: Match[] = [];
-  for (const {
-    index,
-    0: { length },
-  } of shown.text.matchAll(new RegExp(spellings.join('|'), matchesCase ? 'gu' : 'giu'))) {
-    const pieces = shown.piecesIn(index, index + length);
+  while (!cursor.next().done) {
+    const found = cursor.value;
+    const pieces = shown.piecesIn(found.from, found.to);
     // The number of an item is no match by itself.
     if (pieces.every(({ kind, from, to }) => kind === 'drawn' && from < to)) continue;
-    if (matches.push({ ...shown.toStored(index, index + length), pieces }) > countMax) break;
+    if (matches.push({ ...shown.toStored(found.from, found.to), pieces, isWhole: found.precise }) > countMax)
+      break;
   }
   return matches;
 }
 
-export const isReplaceable = ({ pieces }: Match): boolean => pieces.every(({ kind }) => kind !== 'drawn');
+export const isReplaceable = ({ pieces, isWhole }: Match): boolean =>
+  isWhole && pieces.every(({ kind }) => kind !== 'drawn');
 
 /** The new text takes the style of the match's first character. Syntax between its pieces stays. */
 function changesOf(state: EditorState, { pieces }: Match, text: string): ChangeSpec {

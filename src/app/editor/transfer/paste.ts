@@ -39,7 +39,7 @@ export function markdownOfPaste(state: EditorState, data: DataTransfer): string 
   if (isInCode(state) && (!text.includes('\n') || isVerbatim(state, state.selection.main))) return text;
   if (own !== undefined) return cleanText(own);
   return isPlainKey || data.types.includes('text/html')
-    ? literalText(text, beginsLine(state.doc, state.selection.main.from))
+    ? literalText(text, text.includes('\n') || beginsLine(state.doc, state.selection.main.from))
     : typedMarkdown(state, text);
 }
 
@@ -52,8 +52,7 @@ export function pasting(state: EditorState, data: DataTransfer): TransactionSpec
     state.sliceDoc(Math.max(0, main.from - 2), main.from) + state.sliceDoc(main.to, main.to + 2);
   // A heading, a list or a table cannot begin in the middle of a line.
   if (
-    isPlainKey ||
-    ownMarkdown(data) === undefined ||
+    (ownMarkdown(data) === undefined && !markdown.includes('\n')) ||
     /^\n*$/.test(neighbours) ||
     isVerbatim(state, main) ||
     (isInCode(state) && !markdown.includes('\n')) ||

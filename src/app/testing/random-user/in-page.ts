@@ -85,6 +85,8 @@ class InPageDevice implements Device {
       preview,
     });
     editor.extend([formatting(this.session), clipboard({ shelf: this.#shelf, say: () => undefined })]);
+    // The binding lays out the page after each edit that it receives, to keep the scroll position. Nobody scrolls here.
+    Object.defineProperty(editor.view, 'contentHeight', { value: 0 });
     return editor;
   }
 

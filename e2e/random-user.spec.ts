@@ -1,6 +1,5 @@
 /** The random user (docs/testing.md) on five real peers, with reloads and the network switch. */
 import fc from 'fast-check';
-import { commitSeed } from '../scripts/commit.mjs';
 import { runSeed } from '../src/app/testing/random-user/run-story.ts';
 import { Stories } from '../src/app/testing/random-user/story.ts';
 import { realPeers } from './random-user/real-peers.ts';
@@ -11,12 +10,10 @@ const shrinks = process.env.PEERLOOM_SHRINK !== undefined;
 
 for (let seed = 1; seed <= 30; seed++)
   test(
-    `five people who write at random lose no word, in story ${String(seed)}`,
+    `five people who write at random lose no word, with seed ${String(seed)}`,
     { tag: seed === 1 ? [] : '@slow' },
     async ({ browser, server }) => {
       test.setTimeout(shrinks ? 0 : 600_000);
-      expect(
-        await runSeed(realPeers(browser, server.url), stories, commitSeed() + seed - 1, shrinks),
-      ).toBeUndefined();
+      expect(await runSeed(realPeers(browser, server.url), stories, seed, shrinks)).toBeUndefined();
     },
   );

@@ -11,6 +11,7 @@ import {
   type Device,
   type Look,
   type OpenDriver,
+  type PasteSource,
   type Views,
 } from '../../src/app/testing/random-user/driver.ts';
 import { htmlOfExport } from '../../src/app/testing/random-user/exported.ts';
@@ -288,18 +289,19 @@ export const realPeers =
     };
     const lengths = () =>
       Promise.all(writers.map(({ page }) => page.evaluate(() => peerloom?.session.replica.delivered.length)));
+    const settle = async (): Promise<void> => {
+      for (const device of devices) await device.focus().then(() => device.setOnline(true));
+      await expect(async () => {
+        const before = await lengths();
+        await wait(restMs);
+        expect(new Set([...before, ...(await lengths())]).size).toBe(1);
+      }, 'repairs come to rest').toPass({ timeout: 90_000 });
+      expect(writers.flatMap(({ errors }) => errors)).toEqual([]);
+    };
     return {
       devices,
       wait,
-      async settle() {
-        for (const device of devices) await device.focus().then(() => device.setOnline(true));
-        await expect(async () => {
-          const before = await lengths();
-          await wait(restMs);
-          expect(new Set([...before, ...(await lengths())]).size).toBe(1);
-        }, 'repairs come to rest').toPass({ timeout: 90_000 });
-        expect(writers.flatMap(({ errors }) => errors)).toEqual([]);
-      },
+      settle,
       async erase() {
         await wait(0);
         const logs = await Promise.all(
@@ -307,7 +309,7 @@ export const realPeers =
         );
         await devices[0]?.erase();
         for (const [n, device] of devices.entries()) await device.moved(logs[n]);
-        await this.settle();
+        await settle();
       },
       async close() {
         for (const { page } of writers) await page.context().close();

@@ -88,7 +88,7 @@ test('dragged words keep their style', async () => {
   expect(page.text()).toBe('**c** da **b** e');
 });
 
-const minutes = `# Minutes\n\n[Rules](www.a.org)\n\n- [ ] Buy **rope**\n  - long\n\n---\n\n${table('b')}\n\n\`\`\`\nc\n\`\`\`\n\nEnd`;
+const minutes = `# Minutes\n\n[Rules](www.a.org).\n\n- [ ] Buy **rope**\n  - long\n\n---\n\n${table('b')}\n\n\`\`\`\nc\n\`\`\`\n\nEnd`;
 
 test('screen readers get headings, lists, links and named boxes', async () => {
   const { view } = open(minutes);

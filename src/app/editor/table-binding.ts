@@ -1,6 +1,6 @@
 /** Ties an editor's tables to their labels in the page: edits write them, and order and caret follow them. */
 import { Transaction, type EditorState, type Extension } from '@codemirror/state';
-import { EditorView } from '@codemirror/view';
+import type { EditorView } from '@codemirror/view';
 import { opKey, type OpId } from '../../crdt/context.ts';
 import { reportTo } from '../../space/codemirror/binding.ts';
 import { changesForPage, heldOf, pagePlace, shownPlace } from '../../space/codemirror/held-changes.ts';

@@ -46,7 +46,9 @@ const signs = fc
 
 test('literal text shows as it was given', () => {
   fc.assert(
-    fc.property(signs, text => void expect(shownText(literalText(text)).text).toBe(text)),
+    fc.property(signs, text => {
+      expect(shownText(literalText(text)).text).toBe(text);
+    }),
     { numRuns: 500 },
   );
 });

@@ -108,64 +108,72 @@ class Reader {
       case 'HorizontalRule':
       case 'FrontMatter':
       case 'LinkReference':
-        return this.#hide(node);
+        this.#hide(node);
+        break;
       case 'QuoteMark':
-        return this.#hide(this.#extended(node, /^ /));
+        this.#hide(this.#extended(node, /^ /));
+        break;
       case 'HeaderMark':
-        return this.#hide(from === node.parent?.from ? this.#extended(node) : { from: from - 1, to });
+        this.#hide(from === node.parent?.from ? this.#extended(node) : { from: from - 1, to });
+        break;
       case 'TaskMarker':
-        return this.#marker(node, written === '[ ]' ? '☐ ' : '☑ ');
+        this.#marker(node, written === '[ ]' ? '☐ ' : '☑ ');
+        break;
       case 'BulletList':
       case 'OrderedList':
-        return this.#list(node, depth);
+        this.#list(node, depth);
+        break;
       case 'Escape':
-        return this.#hide(node, written.slice(1));
+        this.#hide(node, written.slice(1));
+        break;
       case 'Entity':
-        return this.#hide(node, letterOf(written));
+        this.#hide(node, letterOf(written));
+        break;
       case 'HardBreak':
-        return this.#hide(node, '\n');
+        this.#hide(node, '\n');
+        break;
       case 'HTMLTag':
       case 'HTMLBlock':
       case 'CommentBlock':
         for (const { index, 0: tag } of written.matchAll(/<!--[^]*?-->|<br\s*\/?>/gi))
           this.#hide({ from: from + index, to: from + index + tag.length }, tag.startsWith('<!') ? '' : '\n');
-        return undefined;
+        break;
       case 'FootnoteCall':
       case 'FootnoteMark':
         if (this.#definitions().footnotes.has(footnoteName(written)))
           this.#hide(node, footnoteName(written), 'drawn');
-        return undefined;
+        break;
       case 'URL':
-        return this.#verbatim(node, [node]);
+        this.#verbatim(node, [node]);
+        break;
       case 'Autolink':
-        return this.#verbatim(
-          node,
-          safeHref(written.slice(1, -1)) === undefined ? [node] : node.getChildren('URL'),
-        );
+        this.#verbatim(node, safeHref(written.slice(1, -1)) === undefined ? [node] : node.getChildren('URL'));
+        break;
       case 'InlineCode':
-        return this.#verbatim(node, [{ from: node.firstChild?.to ?? from, to: node.lastChild?.from ?? to }]);
+        this.#verbatim(node, [{ from: node.firstChild?.to ?? from, to: node.lastChild?.from ?? to }]);
+        break;
       case 'FencedCode':
       case 'CodeBlock':
-        return this.#verbatim(node, node.getChildren('CodeText'));
+        this.#verbatim(node, node.getChildren('CodeText'));
+        break;
       case 'Link':
       case 'Image':
-        return this.#link(node, depth);
+        this.#link(node, depth);
+        break;
       case 'Table':
-        return this.#table(
-          node,
-          [...node.getChildren('TableHeader'), ...node.getChildren('TableRow')],
-          depth,
-        );
+        this.#table(node, [...node.getChildren('TableHeader'), ...node.getChildren('TableRow')], depth);
+        break;
       default:
         if (name !== 'Paragraph' || this.#options.isExcerpt !== true || !/^\|.*\||\|.*\|$/.test(written))
-          return this.#children(node, depth);
-        return this.#table(
-          node,
-          [...written.matchAll(/.+/g)]
-            .filter(([line]) => !isDelimiterRow(line))
-            .map(({ index, 0: line }) => ({ from: from + index, to: from + index + line.length, node })),
-          depth,
-        );
+          this.#children(node, depth);
+        else
+          this.#table(
+            node,
+            [...written.matchAll(/.+/g)]
+              .filter(([line]) => !isDelimiterRow(line))
+              .map(({ index, 0: line }) => ({ from: from + index, to: from + index + line.length, node })),
+            depth,
+          );
     }
   }
 

@@ -20,6 +20,7 @@ import { InSight } from '../in-sight.ts';
 import { isEmptyLine } from '../markup/layout.ts';
 import { replaceText } from '../replacements.ts';
 import { safeHref } from '../../../workspace/export/safe-href.ts';
+import { shownInline } from '../../../workspace/text/shown-text.ts';
 import { letterOf } from '../../../workspace/text/syntax/entities.ts';
 import { footnoteName } from '../../../workspace/text/syntax/footnotes.ts';
 import { definitionsOf, targetOf, type Definitions } from '../../../workspace/text/syntax/link-targets.ts';
@@ -333,11 +334,11 @@ function link(node: SyntaxNode, { state, hide, mark }: Context): void {
     return;
   }
   if (second.from === first.to) return;
-  mark(
-    first.to,
-    second.from,
-    Decoration.mark({ class: 'md-link', attributes: { role: 'link', title: open(href) } }),
-  );
+  mark(first.to, second.from, Decoration.mark({ class: 'md-link', attributes: { title: open(href) } }));
+  // It encloses what is kept `together` with its last letter, which would otherwise split it into two links.
+  const end = node.to + (closing.exec(state.sliceDoc(node.to, node.to + 4))?.[0].length ?? 0);
+  const name = shownInline(state.sliceDoc(first.to, second.from)).text;
+  mark(node.from, end, Decoration.mark({ attributes: { role: 'link', 'aria-label': name } }));
   hide(first.from, first.to);
   hide(second.from, node.to);
 }

@@ -394,7 +394,7 @@ export class Person {
   async #slash(which: number): Promise<void> {
     if (this.#look.cell || isInCode(this.#look)) return;
     await this.press('Enter');
-    if (this.#look.cell || lineBefore(this.#look) + lineAfter(this.#look) !== '') return;
+    if (lineBefore(this.#look) + lineAfter(this.#look) !== '') return;
     await this.#device.type('/');
     await this.#click('menu', which);
   }

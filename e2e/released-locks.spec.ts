@@ -98,8 +98,10 @@ async function showsLaterFeatures(
     .toEqual(expect.arrayContaining(typed.lines));
   if (table !== undefined) {
     await open(page, table.name);
-    const rows = table.rows.map(row => new RegExp(row.split(/, | \/ /).join('[^]*')));
-    await expect(page.getByRole('main').getByRole('row')).toContainText(rows);
+    const rows = page.getByRole('textbox', { name: 'Page' }).locator('tr');
+    const cellsOf = (all: Element[]) =>
+      all.map(row => [...row.children].map(cell => (cell as HTMLElement).innerText.trim()).join(', '));
+    await expect.poll(() => rows.evaluateAll(cellsOf)).toEqual(table.rows);
   }
   if (board.card === undefined) return;
   await open(page, board.name);

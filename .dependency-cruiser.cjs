@@ -442,7 +442,7 @@ module.exports = {
         pathNot: [
           TEST,
           src('workspace/text', 'app/editor', 'app/merge/text'),
-          // The reading view, Review's versions, and the links of imported files.
+          // The reading view, past versions, Review's versions, and the links of imported files.
           '^src/app/(page/page-elements|merge/formatted|intake/references|history/past-view)\\.ts$',
         ],
       },
@@ -465,9 +465,9 @@ module.exports = {
           'crdt',
           'net/webrtc',
           'storage/indexeddb',
-          'space/(runtime|services|tab|web|locks|recovery|backup|reading|codemirror|files|tables)',
+          'space/(runtime|services|tab|web|locks|recovery|backup|reading|codemirror|files|tables|pages)',
         ),
-        src('ui', 'bookings', 'guests', 'workspace/(model|export)'),
+        src('ui', 'bookings', 'guests', 'workspace/(model|export|text)'),
         '^package\\.json$',
         '^src/space/(documents|link|new-secret|until|history/guest/verifier-port)\\.ts$',
         // main.ts hands these to the replica or reads them from it; they are ports and forms, never protocols.

@@ -39,7 +39,7 @@ const NODE_LIBRARIES = ['space/node', 'space/testing', 'cluster/node'];
 const HANDBOOK = ['cluster/index', 'gossip/index', 'consistency/index'];
 
 /** Native, or the user's own: an editor that is there twice does not work. */
-const NOT_BUNDLED = ['classic-level', 'node-datachannel', 'react', /^@codemirror\//, /^@lezer\//];
+const NOT_BUNDLED = ['classic-level', 'node-datachannel', 'react', /^@codemirror\//];
 /** Built apart: these must be the user's own, while a space bundles its y-protocols. */
 const YJS = { libraries: ['space/yjs'], peers: ['yjs', /^y-protocols\//] };
 

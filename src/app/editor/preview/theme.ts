@@ -4,7 +4,7 @@ import { side } from '../theme.ts';
 
 export const previewTheme = EditorView.theme({
   // The space between paragraphs; below a heading, and between the items of a list, there is less.
-  '.cm-line.md-gap': { lineHeight: '14px' },
+  '.cm-line.md-gap': { height: '1lh', lineHeight: '14px' },
   '.cm-line:is(.md-h1, .md-h2, .md-h3) + .md-gap': { lineHeight: '4px' },
   '.cm-line.md-fence': { lineHeight: '10px' },
   '.cm-line.md-under': { paddingBlock: '0', lineHeight: '2px' },

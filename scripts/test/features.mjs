@@ -19,6 +19,7 @@ export const FEATURES = [
   ['history', 'app/history', 'e2e/every-screen.spec.ts › every screen, light, 1280'],
   ['pictures and the clipboard', 'app/images app/clipboard', 'e2e/clipboard.spec.ts › a page with its picture'],
   ['attached files and relayed links', 'app/attachments', 'e2e/attachments.spec.ts › a file crosses a relayed link'],
+  ['a class that types at once', 'replica', 'src/sim/sync/classroom.test.ts [SYNC70] among twelve'],
   ['import', 'app/intake', 'e2e/files.spec.ts › a document and a space are exported'],
   ['export', 'app/files', 'e2e/files.spec.ts › a document and a space are exported'],
   ['joining without a server', 'app/sharing', 'e2e/serverless.spec.ts › with the server killed'],

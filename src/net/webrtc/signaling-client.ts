@@ -102,8 +102,8 @@ export class SignalingClient {
    * Something suggests that the socket is half open. We ping it, and replace it if it does not
    * answer soon.
    */
-  probe(): void {
-    if (this.#joined) this.#ping(probeTimeoutMs);
+  probe(timeoutMs = probeTimeoutMs): void {
+    if (this.#joined) this.#ping(timeoutMs);
   }
 
   close(): void {

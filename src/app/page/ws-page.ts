@@ -9,14 +9,13 @@
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { load, preload } from '../chunks.ts';
+import { afterOpening, load, preload } from '../chunks.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { EditorView } from '@codemirror/view';
 import type { PageEditor } from '../editor/editor.ts';
 import type { ImageShelf } from '../images/image-shelf.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
-import { afterFirstPicture } from '../../ui/after-frame.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { PageNotes } from './page-notes.ts';
 import { writtenBy } from './written-by.ts';
@@ -177,7 +176,7 @@ export class WsPage extends LitElement {
       this.#wantsFocus = false;
       if (this.#wantsPlace !== undefined) this.#open.reveal(...this.#wantsPlace);
       this.#wantsPlace = undefined;
-      afterFirstPicture(() => void this.#aid(opening));
+      afterOpening(() => void this.#aid(opening));
     } catch (error) {
       if (opening === this.#opening) this.editor = 'failed';
       console.error(error);

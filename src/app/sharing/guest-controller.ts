@@ -5,7 +5,7 @@
  */
 import type { LitElement, PropertyValues } from 'lit';
 import type { SyncStatus } from '../../replica/status.ts';
-import { load, whenLoaded } from '../chunks.ts';
+import { afterOpening, load, whenLoaded } from '../chunks.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { RemarkController } from '../status/remark-controller.ts';
 import { afterFirstPicture } from '../../ui/after-frame.ts';
@@ -79,7 +79,9 @@ export class GuestController {
       load.joining().catch(() => this.#wait(false));
       return;
     }
-    afterFirstPicture(() => {
+    // A guest who has the text already is not waiting for the steps.
+    const later = this.#isBlank(session) ? afterFirstPicture : afterOpening;
+    later(() => {
       const loading = whenLoaded('joining');
       setTimeout(() => void loading.then(() => this.#wait(this.#isBlank(session))), nobodyAfterMs);
     });

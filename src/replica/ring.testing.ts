@@ -137,11 +137,14 @@ export function hunt(seeds: number): string | undefined {
 /** Six write at the same instant, again and again. Nobody may need a repair, nor get a batch twice. */
 export function breaksWithTypists(ring: Ring): string | undefined {
   const authors = [0, 3, 6, 9, 12, 15];
+  // The first batches cross every link, except back to where they came from.
+  const floodPushes = ring.nodes.reduce((sum, { links }) => sum + links.size - 1, 1);
   ring.loses = 'graft';
   for (let round = 1; round <= 3; round++) {
     ring.pushes = 0;
     for (const author of authors) ring.write(author, 100 * round + author);
     ring.run(300);
+    if (ring.pushes > authors.length * floodPushes) return 'SYNC70: it went back to its sender';
     if (authors.some(author => ring.holders(100 * round + author) < ring.nodes.length))
       return 'SYNC70: typists have cut a tree';
   }
@@ -171,6 +174,7 @@ function breaks(ring: Ring, random: SeededRandom): string | undefined {
   const left = ring.reachedFrom(0);
   for (let k = 0; k < 2; k++)
     if (spread(healedMs) < left) return 'SYNC71: a torn tree has not grown together';
+  ring.loses = 'graft';
   if (spread(2000) < left) return 'SYNC71: what was asked for is no branch of the tree';
   return ring.pushes < left ? undefined : 'SYNC70: it came more than once after a tear';
 }

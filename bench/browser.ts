@@ -22,17 +22,16 @@ function sharedMemoryHasRoom(): boolean {
   return bavail * bsize > 2 ** 30;
 }
 
-function launchOptions(featuresOff: string[] = []): LaunchOptions {
+function launchOptions(): LaunchOptions {
   const executablePath = findChromium();
   return {
-    args: launchArgs(featuresOff),
+    args: launchArgs(),
     ignoreDefaultArgs: sharedMemoryHasRoom() ? ['--disable-dev-shm-usage'] : [],
     ...(executablePath === undefined ? {} : { executablePath }),
   };
 }
 
-export const launchBrowser = (featuresOff?: string[]): Promise<Browser> =>
-  chromium.launch(launchOptions(featuresOff));
+export const launchBrowser = (): Promise<Browser> => chromium.launch(launchOptions());
 
 /** A browser whose storage is on disk. That of an ordinary context is in memory. */
 export const launchProfile = (folder: string): Promise<BrowserContext> =>

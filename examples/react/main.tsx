@@ -12,8 +12,7 @@ const space = await openSpace({
   signaling,
   store: true,
   autoReopen: true,
-  instance: 'main',
-  link: location.hash || undefined,
+  ...(location.hash && { link: location.hash }),
 });
 // Whoever is given this address has the same list.
 location.hash = new URL(space.link).hash;

@@ -9,8 +9,6 @@ export type FailureKind =
   | 'invented'
   | 'wrong-sum'
   | 'not-linearizable'
-  | 'wrong-offset'
-  | 'anomaly'
   | 'unavailable'
   // The node is broken.
   | 'crash'

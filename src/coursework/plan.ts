@@ -1,8 +1,7 @@
 /** Everything that the options and a seed decide about a run, as data, so that it can be shrunk. */
 import { SeededRandom } from '../base/random.ts';
-import { drawPartitions, type Nemesis, type PlannedPartition } from './partitions.ts';
+import { runPartitionsMax, type Partition } from '../experiment/node-run.ts';
 import type { Request } from './protocol.ts';
-import type { WorkloadSettings } from './workloads/workload.ts';
 import { workloads } from './workloads/workloads.ts';
 
 const tree = (children: number) => (low: number, high: number) => Math.floor((high - 1) / children) === low;
@@ -28,9 +27,7 @@ export const distributions = {
   exponential: (fraction: number) => -Math.log(1 - fraction),
 };
 
-export interface Settings extends WorkloadSettings {
-  /** The command began with `test`: Maelstrom's rules apply also where they would fail a correct node. */
-  readonly isMaelstrom: boolean;
+export interface Settings {
   readonly workload: keyof typeof workloads;
   readonly nodes: readonly string[];
   readonly clients: number;
@@ -42,8 +39,8 @@ export interface Settings extends WorkloadSettings {
   readonly latencyMs: number;
   readonly distribution: keyof typeof distributions;
   readonly topology: keyof typeof topologies;
-  /** Undefined: no partitions. */
-  readonly nemesis: Nemesis | undefined;
+  /** The mean length of a partition, and of the pause after it. Undefined: no partitions. */
+  readonly partitionMs: number | undefined;
   /** The fraction of requests that must succeed. */
   readonly availability: number;
   /** How many messages a node may send in a second. */
@@ -54,7 +51,7 @@ export interface Settings extends WorkloadSettings {
 export interface Plan extends Settings {
   readonly seed: number;
   readonly requests: readonly { readonly atMs: number; readonly client: number; readonly body: Request }[];
-  readonly partitions: readonly PlannedPartition[];
+  readonly partitions: readonly Partition[];
 }
 
 export function neighboursOf({
@@ -67,7 +64,7 @@ export function neighboursOf({
 }
 
 export function drawPlan(settings: Settings, seed: number): Plan {
-  const { workload, rate, durationMs, clients, nemesis } = settings;
+  const { workload, rate, durationMs, clients } = settings;
   const random = new SeededRandom(`plan ${seed}`);
   const times: number[] = [];
   while (times.length < (rate * durationMs) / 1000) {
@@ -75,16 +72,31 @@ export function drawPlan(settings: Settings, seed: number): Plan {
     const shared = random.below(4) === 0 ? times.at(-1) : undefined;
     times.push(shared ?? random.fraction() * durationMs);
   }
-  const drawOperation = workloads[workload].generator(random, settings);
   const requests = times
     .sort((a, b) => a - b)
     .map((atMs, index) => ({
       atMs,
       client: random.below(clients),
-      body: drawOperation(index),
+      body: workloads[workload].request(index, random),
     }));
-  const run = { ...settings, seed, requests };
-  return { ...run, partitions: nemesis ? drawPartitions(nemesis, run, random.split('partitions')) : [] };
+  return { ...settings, seed, requests, partitions: drawPartitions(settings, random.split('partitions')) };
+}
+
+function drawPartitions({ nodes, partitionMs, durationMs }: Settings, random: SeededRandom): Partition[] {
+  const partitions: Partition[] = [];
+  if (partitionMs === undefined || nodes.length < 2) return partitions;
+  const interval = (): number => (0.5 + random.fraction()) * partitionMs;
+  // Even a short run has one.
+  let fromMs = Math.min(interval(), ((0.5 + random.fraction()) * durationMs) / 3);
+  while (fromMs < durationMs && partitions.length < runPartitionsMax) {
+    const side = [...nodes];
+    const size = 1 + random.below(Math.floor(nodes.length / 2));
+    while (side.length > size) side.splice(random.below(side.length), 1);
+    const untilMs = fromMs + interval();
+    partitions.push({ fromMs, untilMs, side });
+    fromMs = untilMs + interval();
+  }
+  return partitions;
 }
 
 /** Removes requests and partitions (ddmin, Zeller & Hildebrandt 2002), then idle time, while the plan `fails`. */

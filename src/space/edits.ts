@@ -45,7 +45,6 @@ type Follower = (changed: Changed) => Iterable<Subscriber>;
 /** @internal */
 export class Edits {
   readonly documents: SpaceDocuments;
-  readonly catalogueId: DocumentId;
   readonly #subscribers = new Map<Subscriber, (documentId: DocumentId) => boolean>();
   readonly #followers = new Map<DocumentId, Follower[]>();
   readonly #due = new Set<Subscriber>();
@@ -55,8 +54,7 @@ export class Edits {
   #confinedTo: DocumentId | undefined;
   #isClosed = false;
 
-  constructor(documents: SpaceDocuments, catalogueId: DocumentId) {
-    this.catalogueId = catalogueId;
+  constructor(documents: SpaceDocuments) {
     this.documents = documents;
     documents.subscribe((documentId, changed) => {
       if (this.#depth === 0 && this.#due.size === 0) queueMicrotask(() => this.#deliver());

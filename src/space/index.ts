@@ -3,21 +3,12 @@
  * imports the defining modules.
  */
 import { invitationOf } from './link.ts';
-import { checkOptions, type DeclaredOptions, type SpaceOptions } from './options.ts';
+import { checkOptions, type SpaceOptions } from './options.ts';
 import { Space } from './space.ts';
-import { openInstance } from './tab/instances.ts';
 import { openInPage } from './tab/open-in-page.ts';
 
 export * from './exports.ts';
-export type OpenOptions = DeclaredOptions<BrowserOptions>;
-
-interface BrowserOptions extends SpaceOptions {
-  /**
-   * Any name. The space that this page last opened under it is closed first, so that a hot reload leaves no
-   * ghost peer. To have one space open twice, use two names.
-   */
-  readonly instance?: string | undefined;
-}
+export type { SpaceOptions as OpenOptions };
 
 /**
  * Opens the space of `options.link`, or creates one, and stores its copy in IndexedDB. It resolves
@@ -39,13 +30,10 @@ interface BrowserOptions extends SpaceOptions {
  * await again.close();
  * ```
  */
-export async function openSpace(given: BrowserOptions = {}): Promise<Space> {
-  const options = { ...given };
-  const { link, signaling = [], instance, signal } = options;
+export async function openSpace(options: SpaceOptions = {}): Promise<Space> {
+  const { link, signaling = [], signal } = options;
   signal?.throwIfAborted();
   checkOptions(options);
   const invitation = link === undefined ? undefined : invitationOf(link);
-  return openInstance(instance, () =>
-    Space.open(runtime => openInPage(invitation, signaling, runtime), options),
-  );
+  return Space.open(runtime => openInPage(invitation, signaling, runtime), { ...options });
 }

@@ -8,7 +8,6 @@
 import { spanInJson } from './dates/json.ts';
 import { listOf, textOf, textsOf, valuesOf, type Values } from './json-values.ts';
 import { literal } from '../../workspace/export/literal.ts';
-import { readCardValues } from '../../workspace/model/card-values.ts';
 import type { Content, Flaw, IncomingCard, Seat } from './incoming.ts';
 
 /** Of the format that this version writes. */
@@ -123,7 +122,9 @@ function boardIn(values: Values): ExportedDocument['content'] {
           note: textOf(card.note),
           tags: textsOf(card.tags),
           people: textsOf(card.people),
-          ...readCardValues(key => card[key]),
+          ...(typeof card.due === 'string' && { due: card.due }),
+          ...(card.done === true && { isDone: true }),
+          ...(card.archived === true && { isArchived: true }),
           ...(Array.isArray(card.comments) && {
             comments: card.comments.map(valuesOf).map(({ name, at, text }) => ({
               name: textOf(name),

@@ -6,7 +6,8 @@
 import { Facet, StateEffect, type Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView } from '@codemirror/view';
 import type { PictureTaker } from '../images/shelved.ts';
-import { afterOpening, load as chunks } from '../chunks.ts';
+import { afterFirstPicture } from '../../ui/after-frame.ts';
+import { load as chunks } from '../chunks.ts';
 
 const isLoaded = Facet.define<true, boolean>({ combine: values => values.length > 0 });
 
@@ -40,7 +41,7 @@ export function clipboardEntrance(taker: PictureTaker): Extension {
   return ViewPlugin.define(
     view => {
       let isClosed = false;
-      afterOpening(() => {
+      afterFirstPicture(() => {
         if (!isClosed) load(view, taker).catch(() => undefined);
       });
       return {

@@ -1,6 +1,5 @@
 import '../../ui/tokens.css';
 import { compositionSuite } from './composition-suite.ts';
 import { openEditor } from './editor.ts';
-import { preview } from './preview/preview.ts';
 
-compositionSuite(openEditor, preview);
+compositionSuite(openEditor);

@@ -8,14 +8,7 @@
  * marks of a list stand to its left, so that wrapped lines align. Both are decorations of only the
  * visible part of the tree.
  */
-import {
-  defineLanguageFacet,
-  languageDataProp,
-  HighlightStyle,
-  Language,
-  syntaxHighlighting,
-  syntaxTree,
-} from '@codemirror/language';
+import { HighlightStyle, Language, syntaxHighlighting, syntaxTree } from '@codemirror/language';
 import {
   RangeSetBuilder,
   StateField,
@@ -32,14 +25,12 @@ import { InSight } from './in-sight.ts';
 import { rightToLeft } from './right-to-left.ts';
 import { markdownKeys } from './markdown-keys.ts';
 import { replaceText } from './replacements.ts';
-import { pageParser } from '../../workspace/text/syntax/parser.ts';
+import { languageData, markdownParser } from './syntax/parser.ts';
 import { markupFilter } from './markup/filter.ts';
 import { markupKeys } from './markup/keys.ts';
 import { boxOf } from './tasks.ts';
 
-const languageData = defineLanguageFacet();
-const parser = pageParser({ props: [languageDataProp.add({ Document: languageData })] });
-export const language = new Language(languageData, parser, [], 'markdown');
+export const language = new Language(languageData, markdownParser, [], 'markdown');
 
 /** The line sets sizes (below): if a span grew, it would push its line apart. */
 const highlight = HighlightStyle.define([
@@ -114,7 +105,7 @@ function decorate(view: EditorView): DecorationSet {
               node.from,
               // Includes the space, so that it is not struck through.
               doc.sliceString(node.to, node.to + 1) === ' ' ? node.to + 1 : node.to,
-              boxOf(view.state.sliceDoc(node.from, doc.lineAt(node.from).to)),
+              boxOf(view.state.sliceDoc(node.from, node.to)),
             ),
           );
       },

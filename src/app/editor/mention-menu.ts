@@ -1,6 +1,5 @@
 /** `@` at the beginning of a word suggests people. */
 import type { Extension } from '@codemirror/state';
-import { escapeWords } from '../../space/pages/escape.ts';
 import type { MentionChoice } from '../people/mention-choices.ts';
 import { menuSource } from './caret-menu.ts';
 
@@ -9,6 +8,5 @@ export const mentionMenu = (people: (typed: string) => readonly MentionChoice[])
     opening: '@',
     opensAfter: line => !/[\p{L}\p{N}]@$/u.test(line),
     name: 'People',
-    choices: (_state, typed) =>
-      people(typed).map(choice => ({ ...choice, insert: escapeWords(choice.insert) })),
+    choices: (_state, typed) => people(typed),
   });

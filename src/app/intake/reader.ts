@@ -1,5 +1,4 @@
 /** Reads one file into the documents that it holds. Their links are resolved later, by `Parcel`. */
-import { asTyped } from '../../workspace/text/stored-text.ts';
 import { pictureAddress } from '../clipboard/clip.ts';
 import { readExported } from '../documents/exported-data.ts';
 import { titleOfFile } from '../documents/file-names.ts';
@@ -81,9 +80,7 @@ export class Reader {
     if (this.#options.asList === true) return [listOf(decoded, listOfText(text))];
     if (exportedAt === undefined && isKanban(text))
       return [{ ...decoded, title: title || titleOfFile(path), ...readKanban(text) }];
-    // A Markdown file means what Markdown says. A text file was typed without it in mind.
-    const markdown = /\.te?xt$/i.test(path) ? asTyped(text) : text;
-    return [pageOf(decoded, (member.frontMatter ?? '') + markdown)];
+    return [pageOf(decoded, (member.frontMatter ?? '') + text)];
   }
 
   async #decode({ path, kind }: Readable, bytes: Uint8Array): Promise<{ text: string; isDamaged: boolean }> {

@@ -3,10 +3,9 @@ import { show } from '../protocol.ts';
 import { anyValue, failureAt, isOk, type Call, type Workload } from './workload.ts';
 
 export const echo: Workload = {
-  generator: () => index => ({ type: 'echo', echo: `Please echo ${index}` }),
-  finalOperations: () => [{ type: 'echo', echo: 'Please echo once more' }],
-  results: { echo: { field: 'echo', ...anyValue } },
-  mustAnswer: true,
+  request: index => ({ type: 'echo', echo: `Please echo ${index}` }),
+  finalRequest: { type: 'echo', echo: 'Please echo once more' },
+  result: { field: 'echo', ...anyValue },
   isLocal: true,
   check(calls) {
     const wrong = calls.filter(isOk).find(({ request, reply }) => reply?.echo !== request.echo);
@@ -17,9 +16,9 @@ export const echo: Workload = {
 };
 
 export const uniqueIds: Workload = {
-  generator: () => () => ({ type: 'generate' }),
-  finalOperations: () => [{ type: 'generate' }],
-  results: { generate: { field: 'id', ...anyValue } },
+  request: () => ({ type: 'generate' }),
+  finalRequest: { type: 'generate' },
+  result: { field: 'id', ...anyValue },
   isLocal: true,
   check(calls) {
     const seen = new Map<string, Call>();

@@ -16,13 +16,13 @@ export interface Entry {
   wallMs: number;
   logical: number;
   /** Devices whose disk holds it: one bit each. */
-  holders: bigint;
+  holders: number;
   /** Its author heard that the disk has it: it must never be lost. */
   promised: boolean;
   /** Somebody was sent it. */
   sent: boolean;
   /** Devices whose disk held it at some time. */
-  everHeld: bigint;
+  everHeld: number;
 }
 
 export interface Log {
@@ -75,10 +75,10 @@ export class Ledger {
       ...entry,
       wallMs: 0,
       logical: 0,
-      holders: 0n,
+      holders: 0,
       promised: false,
       sent: false,
-      everHeld: 0n,
+      everHeld: 0,
     };
     entries[sequence] = noted;
     return noted;

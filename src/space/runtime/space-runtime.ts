@@ -299,10 +299,7 @@ export class SpaceRuntime {
     for (const service of this.#services) service.onEffect?.(effect);
   }
   #onHostEvent(event: HostEvent): void {
-    if (event === 'connectivity') {
-      this.setOnline(this.#isSwitchedOn);
-      this.platform.network.mesh.checkLinks();
-    }
+    if (event === 'connectivity') this.setOnline(this.#isSwitchedOn);
     if (event === 'visibility') this.driver.setAway(!this.platform.host.isVisible());
     for (const service of this.#services) service.onHostEvent?.(event);
     if (event === 'unload') void this.stop();

@@ -1,5 +1,4 @@
 import type { DocumentId } from '../../../base/ids.ts';
-import { shownText } from '../../../workspace/text/shown-text.ts';
 import type { Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
@@ -20,7 +19,6 @@ import { directoryOf, selfOf } from '../../people/directory.ts';
 import { contextOf } from './items.ts';
 import { boardAsMarkdown, boardAsPaper, boardTables } from '../../../workspace/export/board-export.ts';
 import { cardFields, searchable } from '../../../workspace/model/fields.ts';
-import { cardValueEntries } from '../../../workspace/model/card-values.ts';
 import { dueOf } from './card-face.ts';
 import type { Upcoming } from '../kind.ts';
 
@@ -65,7 +63,9 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
       note: card.note,
       tags: card.tags,
       people: card.people.map(({ name }) => name),
-      ...Object.fromEntries(cardValueEntries(card)),
+      ...(card.due !== undefined && { due: card.due }),
+      ...(card.isDone === true && { done: true }),
+      ...(card.isArchived === true && { archived: true }),
       ...(card.commentCount !== undefined && {
         comments: card.comments?.map(({ by, wallMs, text }) => ({
           name: by.name,
@@ -84,9 +84,7 @@ export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
     ...cards.map(card => ({
       key: card.key,
       from: 0,
-      text: [card.title, ...searchable<Card>(cardFields, { ...card, note: shownText(card.note).text })].join(
-        ' · ',
-      ),
+      text: [card.title, ...searchable<Card>(cardFields, card)].join(' · '),
     })),
   ]);
 }

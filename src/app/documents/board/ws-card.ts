@@ -200,7 +200,7 @@ export class WsCard extends LitElement {
           }}
         />
       </label>
-      <label class="row" ?hidden=${card.due === undefined && card.isDone !== true}
+      <label class="row" ?hidden=${card.due === undefined}
         ><span>${words.done}</span>
         <input
           class="done"

@@ -1,8 +1,7 @@
 /** A page is already Markdown. */
 import type { DocumentId } from '../../../base/ids.ts';
-import { exportedMarkdown } from '../../../space/pages/shown-markdown.ts';
-import { pageViewOf } from '../../../workspace/text/shown-text.ts';
-import { type Part } from '../search-parts.ts';
+import { exportedMarkdown } from '../../../workspace/model/shown-markdown.ts';
+import { partsOfPage, type Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 
 export function begin(): void {
@@ -21,7 +20,5 @@ export function asJson(session: SpaceSession, documentId: DocumentId): { readonl
   return { text: exportedMarkdown(session, documentId) };
 }
 export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
-  return [
-    { key: '', from: 0, text: session.pageOf(documentId).text(), view: pageViewOf(session, documentId) },
-  ];
+  return partsOfPage(session.pageOf(documentId).text());
 }

@@ -2,12 +2,9 @@
 import type { Extension } from '@codemirror/state';
 import { clipboardEntrance } from '../clipboard-entrance.ts';
 import type { PictureTaker } from '../../images/shelved.ts';
-import { lineMoves, transfer } from '../transfer/transfer.ts';
-import { caretOverSyntax } from './hidden-syntax.ts';
 import { shownPictures } from './images.ts';
 import { caretBesideBullets } from './bullets.ts';
 import { hiddenMarks } from './marks.ts';
-import { structure } from './structure.ts';
 import { tables } from './tables.ts';
 import { previewTheme } from './theme.ts';
 import { touched } from './touch.ts';
@@ -24,12 +21,8 @@ export { ImageShelf } from '../../images/image-shelf.ts';
 export const preview: Extension = [
   touched,
   hiddenMarks,
-  structure,
-  lineMoves,
-  transfer,
   caretBesideBullets,
   tables,
-  caretOverSyntax,
   tableEdges,
   cellEditor,
   marksInCells,

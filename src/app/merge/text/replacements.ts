@@ -11,7 +11,6 @@ import {
   split,
   textOf,
   viewOf,
-  unreadable,
   type Char,
   type Edit,
   type Repair,
@@ -200,7 +199,6 @@ export function replacementsIn(
     const texts = sides.map(({ version }) => textOf(viewOf(disputed, version)));
     if (sides.length < 2 || texts.includes(textOf(shown)) || !isCompeting(disputed, base, sides, isCell))
       return [];
-    if (texts.join().includes(unreadable)) return [];
     if (new Set(texts).size > 1) return replacementOf(token, disputed, base, sides);
     repair.rewrite(shown, texts[0] ?? '', letters[0]?.at ?? 0);
     return [];

@@ -15,10 +15,5 @@ export function isWithin(
   return node !== null;
 }
 
-export function isInCode(state: EditorState): boolean {
-  const { from, to } = state.selection.main;
-  return (
-    isWithin(state, ['FencedCode', 'CodeBlock']) ||
-    (from > 0 && isWithin(state, ['InlineCode'], { from: from - 1, to: to + 1 }))
-  );
-}
+export const isInCode = (state: EditorState): boolean =>
+  isWithin(state, ['FencedCode', 'CodeBlock', 'InlineCode']);

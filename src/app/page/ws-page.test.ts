@@ -94,6 +94,8 @@ test('one writes on at the place that one has read', async () => {
   reader(element).querySelectorAll('p')[200]!.scrollIntoView();
   button(element, 'Write').click();
   await eventually(() => expect(element.view?.hasFocus).toBe(true));
+  // The editor scrolls in its next frame, and a key before that would replace the target.
+  await new Promise(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve)));
   await userEvent.keyboard('Here: ');
   expect(page.text()).toContain('\n\nHere: Line 200.');
   const caret = element.view!.coordsAtPos(element.view!.state.selection.main.head)!;

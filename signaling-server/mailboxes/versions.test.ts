@@ -15,23 +15,37 @@ import { run } from '../../src/space/mailbox/ports.ts';
 import { soon, useSpaces } from '../../src/space/spaces.testing.ts';
 import { requestOf } from '../../src/space/web/mailbox-http.ts';
 import { nobleCrypto } from '../../src/sync/crypto.ts';
-import { createSignalingServer } from '../server.ts';
+import { createSignalingServer, type SignalingServerOptions } from '../server.ts';
 import { Mailboxes } from './mailboxes.ts';
 import { Uploader } from './uploader.testing.ts';
+import { whyMissing } from '../../scripts/programs.mjs';
+import { natsCluster } from '../nats/cluster.ts';
+import { NatsServer } from '../nats/nats-server.testing.ts';
 
 const { open, folderOf } = useSpaces();
 const today = { createSignalingServer, Mailboxes };
 const released = async () => (await import(releasedUrl('a7ae960a', 'server.mjs'))) as typeof today;
 
-async function start(code = today) {
+async function start(code = today, more: Partial<SignalingServerOptions> = {}) {
   const server = await code.createSignalingServer({
     distDir: '/nowhere',
     host: '127.0.0.1',
     port: 0,
+    ...more,
     openMailboxes: parts => code.Mailboxes.open(folderOf('host'), parts),
   });
   onTestFinished(() => server.close());
   return { ...server, url: `ws://127.0.0.1:${server.port}/signal` };
+}
+
+async function watch(url: string, uploader: Uploader) {
+  const socket = new WebSocket(url);
+  const heard: string[] = [];
+  socket.on('message', (data: Buffer) => heard.push(String(data)));
+  await once(socket, 'open');
+  socket.send(encodeWatch(mailboxNameOf(nobleCrypto, uploader.token)));
+  await once(socket, 'message');
+  return heard;
 }
 
 test('[MAIL24] a delta leads from any earlier list to the present one', () => {
@@ -87,12 +101,7 @@ test('[MAIL24] a client gets only what has changed, and notices a downgrade and 
 test('[MAIL25] a socket hears of the stored parts of its mailbox, and of no others', async () => {
   const { port, url } = await start();
   const uploader = new Uploader(port);
-  const socket = new WebSocket(url);
-  const heard: string[] = [];
-  socket.on('message', (data: Buffer) => heard.push(String(data)));
-  await once(socket, 'open');
-  socket.send(encodeWatch(mailboxNameOf(nobleCrypto, uploader.token)));
-  await once(socket, 'message');
+  const heard = await watch(url, uploader);
   const bytes = randomBytes(10);
   const label = randomBytes(20);
   await new Uploader(port).put(bytes);
@@ -115,4 +124,20 @@ test('programs exchange edits through the server of a7ae960a', { tags: 'rest' },
   await ana.close();
   const bo = await open('bo', { ...options, link });
   await expect.poll(() => bo.page.toString(), soon).toBe('one two');
+});
+
+test('[MAIL25] an announcement reaches another process through NATS', { tags: 'rest' }, async ({ skip }) => {
+  const missing = whyMissing('nats-server');
+  if (missing !== undefined) skip(missing);
+  const nats = await NatsServer.start();
+  onTestFinished(() => nats.kill());
+  const startProcess = () =>
+    start(today, { createCluster: parts => natsCluster([nats.url], parts, () => undefined) });
+  const uploader = new Uploader((await startProcess()).port);
+  const heard = await watch((await startProcess()).url, uploader);
+  const bytes = randomBytes(10);
+  // The processes connect to NATS in the background.
+  await expect
+    .poll(() => uploader.put(bytes).then(() => heard), soon)
+    .toContain(`part ${uploader.idOf(bytes)}`);
 });

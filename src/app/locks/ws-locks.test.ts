@@ -389,6 +389,14 @@ describe('notices', () => {
     await expect.element(notice()).not.toBeInTheDocument();
   });
 
+  test('[LOCK42] a split is shown until it is closed', async () => {
+    locks.show({ split: signed });
+    open();
+    await expect.element(notice()).toHaveTextContent(/split in two.*under the name Ana.*open its link/);
+    await notice().getByRole('button', { name: 'Close' }).click();
+    await expect.element(notice()).not.toBeInTheDocument();
+  });
+
   test('a device that was left out keeps its page, and waits once a new link is opened', async () => {
     locks.show({ leftOut: signed });
     open();

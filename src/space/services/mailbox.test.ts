@@ -6,6 +6,11 @@ import { MemoryBlob } from '../../sim/year/file-store.ts';
 import { AssertionError } from '../../base/assert.ts';
 import { Rights } from '../../sim/year/rights.ts';
 import { Exchange } from '../../mailbox/exchange.ts';
+import { toHex } from '../../base/bytes.ts';
+import { mailboxKeysOf } from '../../mailbox/keys.ts';
+import { sealLabel } from '../../mailbox/label.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { portsOf, run } from '../mailbox/ports.ts';
 
 test.each([0, 200])(
   '[MAIL10] a removal outlives a folder that is lost after %i days',
@@ -239,4 +244,28 @@ test('a lock that is not followed ends without success', () =>
       reason: 'moving',
       isSigned: true,
     });
+  }));
+
+test('[MAIL26] a label counts only for its own part, and only with a writer’s signature', () =>
+  inClub(async ({ ana, bo, eli }, world) => {
+    await keepOnly(world, ana, bo);
+    const { platform, replica, spaceId } = ana.runtime;
+    const keys = mailboxKeysOf(nobleCrypto, ana.runtime.keys.storage);
+    const ports = portsOf(ana.runtime, {
+      ...(await platform.load.mailbox(spaceId)),
+      request: vi.fn(),
+      uploadKey: vi.fn(),
+    });
+    const id = 'a'.repeat(32);
+    const counts = async (named: Member, signer: Member, announced = id) => {
+      const exchange = new Exchange(ports, replica, keys);
+      const summary = { device: toHex(named.device.deviceKey), runs: [] };
+      const label = await run(sealLabel({ ...ports, signAsDevice: signer.device.sign }, keys, id, summary));
+      await run(exchange.hearLabel(announced, label!));
+      return !exchange.isNews(announced);
+    };
+    expect(await counts(bo, bo)).toBe(true);
+    expect(await counts(bo, bo, 'b'.repeat(32))).toBe(false);
+    expect(await counts(bo, eli)).toBe(false);
+    expect(await counts(eli, eli)).toBe(false);
   }));

@@ -164,6 +164,8 @@ for (const { commit, origin, hasMailboxes } of releases) {
       expect(readLink).toBe(linkOf('read', origin));
       await ana.append(' And on it goes.');
       const guest = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
+      // The link may name another document.
+      await open(guest.page, expected.page.name);
       await expect(guest.editor).toContainText('And on it goes.');
       await guest.append(' So it does.');
       await expect(ana.editor).toContainText('So it does.');

@@ -399,6 +399,7 @@ module.exports = {
         src('base', 'crdt', 'replica', 'space', 'bookings'),
         '^src/(ui/(values|time-span)|sync/crypto|net/webrtc/ed25519)\\.ts$',
         npm('(@types/)?papaparse'),
+        npm('@lezer'),
       ],
       'Pages, boards, polls and sheets without screens: the app and programs share them, also in Node.',
     ),
@@ -431,6 +432,29 @@ module.exports = {
       [src('experiment', 'ui'), LIT],
       'The Loom draws a recording, whether it came from the simulator or from a live tab.',
     ),
+    {
+      name: 'tools-read-shown-text',
+      comment:
+        'Only what draws, edits or repairs Markdown may parse it. Every other tool uses src/workspace/text/shown-text.ts and stored-text.ts.',
+      severity: 'error',
+      from: {
+        path: '^src/',
+        pathNot: [
+          TEST,
+          src('workspace/text', 'app/editor', 'app/merge/text'),
+          // The reading view, past versions, Review's versions, and the links of imported files.
+          '^src/app/(page/page-elements|merge/formatted|intake/references|history/past-view)\\.ts$',
+        ],
+      },
+      to: {
+        path: [
+          npm('@lezer'),
+          npm('@codemirror/language'),
+          src('workspace/text/syntax', 'app/editor/markup'),
+          '^src/app/editor/markdown\\.ts$',
+        ],
+      },
+    },
     ...appOrder,
     mayImport(
       'app',
@@ -441,9 +465,9 @@ module.exports = {
           'crdt',
           'net/webrtc',
           'storage/indexeddb',
-          'space/(runtime|services|tab|web|locks|recovery|backup|reading|codemirror|files|tables)',
+          'space/(runtime|services|tab|web|locks|recovery|backup|reading|codemirror|files|tables|pages)',
         ),
-        src('ui', 'bookings', 'guests', 'workspace/(model|export)'),
+        src('ui', 'bookings', 'guests', 'workspace/(model|export|text)'),
         '^package\\.json$',
         '^src/space/(documents|link|new-secret|until|history/guest/verifier-port)\\.ts$',
         // main.ts hands these to the replica or reads them from it; they are ports and forms, never protocols.
@@ -497,7 +521,7 @@ module.exports = {
       'coursework',
       [
         src('base'),
-        '^src/(consistency/index|sim/event-heap|experiment/node-run)\\.ts$',
+        '^src/(consistency/(index|transactions/check)|sim/event-heap|experiment/node-run)\\.ts$',
         '^scripts/kill-tree\\.mjs$',
       ],
       'A student’s node runs in Node only. The Lab shares nothing with the runner but the format of a recording.',

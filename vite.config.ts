@@ -109,7 +109,13 @@ const shellBesideEntry: Plugin = {
         .filter(name => name.endsWith('.css') || bundle[name]?.type === 'chunk')
         .map(name => ({
           tag: 'link',
-          attrs: { rel: name.endsWith('.css') ? 'stylesheet' : 'modulepreload', href: `./${name}` },
+          // A style sheet would hold up the entry until another connection has opened. The shell's import applies it.
+          attrs: {
+            ...(name.endsWith('.css')
+              ? { rel: 'preload', as: 'style', crossorigin: true }
+              : { rel: 'modulepreload' }),
+            href: `./${name}`,
+          },
           injectTo: 'head',
         })),
   },
@@ -135,6 +141,8 @@ const preloadsWhenCached: Plugin = {
         .flatMap(chunk => Object.keys(bundle).filter(name => name.startsWith(`assets/${chunk}-`)))
         .filter(name => bundle[name]?.type === 'chunk')
         .map(name => `<link rel="preload" as="script" crossorigin href="./${name}">`);
+      const styles = Object.keys(bundle).filter(name => /^assets\/shell-.*\.css$/.test(name));
+      links.push(...styles.map(name => `<link rel="stylesheet" crossorigin href="./${name}">`));
       return html.replace('<script type="module"', `<!--cached ${links.join('')}-->$&`);
     },
   },
@@ -159,11 +167,12 @@ const editorCompiledAhead: Plugin = {
 
 /** Small modules that several lazy chunks share, and that need only the shell. Each would be a request of its own. */
 const commonModules = [
-  'lit-html/directives/(?:live|guard|repeat)',
+  'lit(?:-html)?/directives/(?:live|guard|repeat)',
   'src/ui/(?:(?:form|dialog|panel)\\.styles|save-file|back|ws-switch|mentions|ask)',
   'src/app/(?:people/(?:device-name|directory)|session/(?:space-news|guide-link)|vault/vault-watch|safety/own-code)',
   'src/app/documents/(?:values-controller|stored-title)',
-  'src/workspace/model/(?:folders|people|edits)',
+  'src/workspace/model/folders',
+  'src/(?:space/files/file-list|space/mailbox/entry|guests/limits)',
   'src/(?:space/backup/whole-log|space/files/claims|replica/history/read-further|sync/packs/key)',
 ];
 
@@ -180,7 +189,9 @@ export default defineConfig({
     modulePreload: {
       polyfill: false,
       // Chunks are few and large. To ask for what they import ahead of them takes the page's thread longer than it saves.
-      resolveDependencies: (_file, dependencies) => dependencies.filter(name => name.endsWith('.css')),
+      // The mailbox is the exception: a guest waits for it.
+      resolveDependencies: (file, dependencies) =>
+        dependencies.filter(name => name.endsWith('.css') || file.includes('/local-mailbox-')),
     },
     reportCompressedSize: false,
     rolldownOptions: {
@@ -194,12 +205,19 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             // The entry, and what links share with the shell: a guest's do not wait for it.
-            { name: 'first', test: /\/src\/(?:app\/main|net\/frames|base\/weak-keys)\.ts$/, priority: 1 },
-            { name: 'shell', test: /\/src\/(?:app\/start|replica\/group\/person-keys)\.ts$/ },
+            {
+              name: 'first',
+              test: /\/src\/(?:app\/main|net\/(?:frames|webrtc\/ed25519)|base\/weak-keys)\.ts$/,
+              priority: 1,
+            },
+            // The last three would go with the editor otherwise, and the history and the mailbox would wait for it.
+            {
+              name: 'shell',
+              test: /\/src\/(?:app\/start|replica\/group\/person-keys|space\/files\/list-id|workspace\/model\/(?:people|edits))\.ts$/,
+            },
             { name: 'links', test: /\/src\/app\/runtime\/links\.ts$/ },
             // The network view reads the same messages later. In a chunk of their own they would be a round trip more for everybody.
             { name: 'peer-network', test: /\/src\/replica\/peers\/peer-network\.ts$/ },
-            { name: 'agreement', test: /\/src\/app\/runtime\/agreement\.ts$/ },
             { name: 'editor', test: /\/src\/app\/editor\/(?:editor|preview\/preview)\.ts$/ },
             {
               name: 'document-engine',
@@ -208,6 +226,10 @@ export default defineConfig({
             { name: 'common', test: new RegExp(`/(?:${commonModules.join('|')})\\.[jt]s$`) },
             // Opening an old space waits for it, so it imports no further chunk.
             { name: 'tab-history', test: /\/src\/space\/tab\/tab-history\.ts$/ },
+            // So does a guest's first text.
+            { name: 'local-mailbox', test: /\/src\/app\/mailbox\/local-mailbox\.ts$/ },
+            { name: 'relay', test: /\/src\/app\/runtime\/relay\.ts$/ },
+            { name: 'agreement', test: /\/src\/app\/runtime\/agreement\.ts$/ },
           ],
         },
         // The preloads go by this name: whichever chunk carries CodeMirror's view is the editor.

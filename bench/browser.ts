@@ -22,16 +22,17 @@ function sharedMemoryHasRoom(): boolean {
   return bavail * bsize > 2 ** 30;
 }
 
-function launchOptions(): LaunchOptions {
+function launchOptions(featuresOff: string[] = []): LaunchOptions {
   const executablePath = findChromium();
   return {
-    args: launchArgs(),
+    args: launchArgs(featuresOff),
     ignoreDefaultArgs: sharedMemoryHasRoom() ? ['--disable-dev-shm-usage'] : [],
     ...(executablePath === undefined ? {} : { executablePath }),
   };
 }
 
-export const launchBrowser = (): Promise<Browser> => chromium.launch(launchOptions());
+export const launchBrowser = (featuresOff?: string[]): Promise<Browser> =>
+  chromium.launch(launchOptions(featuresOff));
 
 /** A browser whose storage is on disk. That of an ordinary context is in memory. */
 export const launchProfile = (folder: string): Promise<BrowserContext> =>

@@ -90,6 +90,32 @@ export function rowOf(
   };
 }
 
+/** Collects the values of rows, run by run. */
+export class Samples {
+  readonly #rows = new Map<string, { readonly subject: Subject; readonly values: number[] }>();
+
+  add(subject: Subject, value: number): void {
+    const key = [subject.subject, subject.measure, subject.library].join('\n');
+    const row = this.#rows.get(key) ?? { subject, values: [] };
+    row.values.push(value);
+    this.#rows.set(key, row);
+  }
+  rows(): Row[] {
+    return Array.from(this.#rows.values(), ({ subject, values }) => rowOf(subject, values, undefined));
+  }
+  row(subject: string, measure: string, library: string): Row | undefined {
+    return this.rows().find(
+      row => row.subject === subject && row.measure === measure && row.library === library,
+    );
+  }
+}
+
+/** The most that a row's median may be; undefined when it was not measured. */
+export function limitOf(row: Row | undefined, limit: number): Target | undefined {
+  if (row === undefined || 'failed' in row) return undefined;
+  return { name: `${row.subject}, ${row.measure}`, value: row.median, limit, holds: row.median <= limit };
+}
+
 /** The ratio of two rows; undefined when one of them was not measured. */
 export function targetOf(
   name: string,

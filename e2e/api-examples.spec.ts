@@ -55,7 +55,9 @@ test.afterAll(() => {
 test('every entry point has an example, and all compile', async () => {
   const code = examples.map(one => one.code).join();
   expect(
-    Object.keys(manifest.exports).filter(entry => !code.includes(`'peerloom${entry.slice(1)}'`)),
+    Object.keys(manifest.exports)
+      .filter(path => path !== './package.json')
+      .filter(entry => !code.includes(`'peerloom${entry.slice(1)}'`)),
   ).toEqual([]);
   expect(examples.filter(({ output }) => output.length === 0)).toEqual([]);
   for (const inBrowser of [true, false]) {

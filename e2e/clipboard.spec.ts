@@ -45,6 +45,11 @@ test('a page with its picture goes from one space to another letter for letter, 
   await bo.page.keyboard.press('ControlOrMeta+v');
   await bo.shows(whole);
   await expect(bo.editor.getByRole('img', { name: 'Karte' })).toBeVisible();
+  await bo.page.keyboard.press('ControlOrMeta+k');
+  await bo.page.getByRole('combobox', { name: 'Command or document' }).fill('Copy as Markdown');
+  await bo.page.keyboard.press('Enter');
+  await expect.poll(() => bo.page.evaluate(() => navigator.clipboard.readText())).toBe(whole);
+  await bo.editor.focus();
 
   // What another page has put there.
   const put = (html: string) =>

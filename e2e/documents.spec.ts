@@ -61,7 +61,7 @@ test('pages are made, named by their first line, renamed, ordered, deleted and r
   await ana.shows('# Menu\nsmoked fish and bread');
   await ana.page.reload();
   await ana.shows('# Menu\nsmoked fish and bread');
-  await expect(ana.page.getByRole('heading', { level: 1 })).toHaveText('Menu');
+  await expect(ana.page.locator('h1')).toHaveText('Menu');
   await go(ana.page, 'Ferry notes of Saturday');
   await ana.shows('# Ferry notes of Saturday');
   await ana.page.goBack();

@@ -37,7 +37,13 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const)
     await insert('Checklist');
     await type('Order nets');
     await (way === 'keyboard' ? keyboard.press('ControlOrMeta+Enter') : press(editor.getByRole('checkbox')));
-    await type('\nPaint\n\n');
+    await type('\nPaint');
+    if (way === 'touch') {
+      await press(button('Indent'));
+      await expect(editor.getByRole('listitem', { level: 2 })).toHaveText('Paint');
+      await press(button('Outdent'));
+    }
+    await type('\n\n');
 
     await insert('Link');
     await type('example.org');

@@ -93,11 +93,13 @@ test(
     await ana.connectedTo(1);
     const step = await doctorOf(ana);
     const slowed = expect(step('The server slows the link to Bo')).toContainText('limit');
+    const notice = ana.page.getByText('Changes take longer right now.');
+    const noticed = expect(notice).toBeVisible();
     await ana.page.evaluate(() => {
       const words = Array.from({ length: 22_000 }, () => crypto.randomUUID());
       globalThis.peerloom?.session.page.edit([{ from: 0, to: 0, insert: words.join('\n') }]);
     });
-    await slowed;
+    await Promise.all([slowed, noticed]);
     await allEqual([ana, bo], text => text.length > 800_000);
   },
 );

@@ -190,7 +190,7 @@ test('home: a template is begun, and what was open lately leads back to it', asy
   await command(ana.page, 'spaces');
   await ana.page.getByRole('button', { name: /Packing list/ }).press('Enter');
   await expect(ana.editor).toContainText('Rain jacket');
-  await ana.page.getByRole('checkbox', { name: 'Done' }).first().check();
+  await ana.page.getByRole('checkbox', { name: 'Rain jacket' }).check();
   await command(ana.page, 'spaces');
   const recent = ana.page.getByRole('region', { name: 'Recent' }).getByRole('link');
   await expect(recent).toHaveText([/Packing list/, /Harbour/]);

@@ -57,7 +57,7 @@ export const CONTENTS = {
   },
   Teachers: {
     Start: ['docs/guides/teachers.md'],
-    Material: ['docs/lab.md', 'docs/handbook.md', 'docs/check.md'],
+    Material: ['docs/lab.md', 'docs/handbook.md', 'docs/check.md', 'docs/check-mutants.md'],
   },
   Reference: {
     'The project': [

@@ -11,6 +11,7 @@ import { ROOT } from './run.mjs';
 export function entryPoints(folder) {
   const { exports } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
   const all = Object.entries(exports).flatMap(([path, target]) => {
+    if (path === './package.json') return [];
     const name = `peerloom${path.slice(1)}`;
     return target.node === undefined
       ? [[name, target.types]]

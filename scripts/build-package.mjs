@@ -13,6 +13,7 @@ import { dirname, join, sep } from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { hashesOfCurvesApart } from './build/hashes-of-curves-apart.mjs';
+import { nativesAtRunTime } from './build/natives-at-run-time.mjs';
 import { slimSimplePeer } from './build/slim-simple-peer.mjs';
 import { ROOT, binOf, run } from './run.mjs';
 import { ensureInstalled } from './setup.mjs';
@@ -39,7 +40,7 @@ const NODE_LIBRARIES = ['space/node', 'space/testing', 'cluster/node'];
 const HANDBOOK = ['cluster/index', 'gossip/index', 'consistency/index'];
 
 /** Native, or the user's own: an editor that is there twice does not work. */
-const NOT_BUNDLED = ['classic-level', 'node-datachannel', 'react', /^@codemirror\//, /^@lezer\//];
+const NOT_BUNDLED = ['classic-level', 'node-datachannel', 'react', /^@codemirror\//];
 /** Built apart: these must be the user's own, while a space bundles its y-protocols. */
 const YJS = { libraries: ['space/yjs'], peers: ['yjs', /^y-protocols\//] };
 
@@ -77,7 +78,7 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
     configFile: false,
     logLevel: 'warn',
     publicDir: false,
-    plugins: forNode ? [] : [slimSimplePeer, hashesOfCurvesApart],
+    plugins: forNode ? [nativesAtRunTime] : [slimSimplePeer, hashesOfCurvesApart],
     // The Worker is inlined as a string, which the user's bundler cannot minify.
     worker: { rolldownOptions: { output: { minify: true } } },
     ssr: { noExternal: true, external: NOT_BUNDLED.filter(name => typeof name === 'string') },

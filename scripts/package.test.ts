@@ -19,7 +19,7 @@ import { describeWithData } from './conformance/data.ts';
 import { installPackage, npm } from './package/install.ts';
 import { whyMissing } from './programs.mjs';
 import { apiReports } from './api-report.mjs';
-import { ROOT } from './run.mjs';
+import { ROOT, binOf, run } from './run.mjs';
 
 const runFile = promisify(execFile);
 const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
@@ -176,6 +176,40 @@ describe('its API', () => {
         );
       },
     );
+  });
+});
+
+test('the programs of each release compile against today’s types', async () => {
+  const released = join(ROOT, 'e2e', 'released');
+  const project = mkdtempSync(join(home, 'programs-'));
+  for (const archive of readdirSync(released).filter(name => name.endsWith('.tar.gz'))) {
+    const commit = archive.replace('.tar.gz', '');
+    const programs = readFileSync(join(released, `${commit}.programs.txt`), 'utf8').split(/^(?=\/{4})/m);
+    for (const [at, code] of programs.entries())
+      writeFileSync(join(project, `${commit}-${String(at)}.ts`), code);
+  }
+  writeFileSync(
+    join(project, 'today.ts'),
+    `import { openSpace } from 'peerloom/space';
+    import manifest from 'peerloom/package.json' with { type: 'json' };
+    await openSpace({ folder: manifest.name, link: location.hash || undefined });
+    // @ts-expect-error
+    await openSpace({ folder: '', mailbox: 'on' });`,
+  );
+  const compilerOptions = {
+    strict: true,
+    exactOptionalPropertyTypes: true,
+    target: 'ES2023',
+    module: 'NodeNext',
+    types: ['node'],
+    typeRoots: [join(ROOT, 'node_modules', '@types')],
+    skipLibCheck: true,
+    noEmit: true,
+  };
+  writeFileSync(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
+  expect(await run(binOf('typescript-7', 'tsc'), ['-p', project, '--pretty', 'false'])).toMatchObject({
+    ok: true,
+    output: '',
   });
 });
 

@@ -7,8 +7,13 @@ import { delimiter, join, resolve } from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { installWithApt } from './apt.mjs';
+import { ROOT } from './run.mjs';
+import { ensureInstalled } from './setup.mjs';
 
-/** The commands of each Debian package. */
+/** Next.js and Vue have a lockfile of their own. */
+export const FRAMEWORKS = join(ROOT, 'e2e', 'frameworks');
+
+/** The commands of each Debian package, and of the frameworks. */
 const PROGRAMS = {
   'chromium-headless-shell': ['/usr/bin/chromium-headless-shell'],
   'firefox-esr': [
@@ -26,6 +31,7 @@ const PROGRAMS = {
   openssl: ['openssl'],
   'webkit2gtk-driver': ['WebKitWebDriver'],
   xvfb: ['Xvfb'],
+  frameworks: [join(FRAMEWORKS, 'node_modules', '.bin', 'next')],
 };
 
 /** @typedef {keyof typeof PROGRAMS} Program */
@@ -58,6 +64,7 @@ export function pathOf(name) {
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
+  await ensureInstalled(FRAMEWORKS);
   const missing = Object.keys(PROGRAMS).filter(name => find(name) === undefined);
   const problem = missing.length === 0 ? undefined : installWithApt(...missing);
   if (problem !== undefined) {

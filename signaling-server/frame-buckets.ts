@@ -14,7 +14,7 @@ import type { ServerLimits } from './limits.mjs';
 import { TokenBucket, TokenBuckets, type Rate } from './token-buckets.ts';
 
 /** What the shortest frame costs: to parse it and pass it on is not free. */
-const frameBytesMin = 256;
+export const frameBytesMin = 256;
 const reserve = 1 / 4;
 
 type Bucket = 'socket' | 'room' | 'address' | 'server';

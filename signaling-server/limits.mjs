@@ -62,12 +62,15 @@ const limits = {
    */
   frameBytesBurst: 16 * 1024 * 1024,
   frameBytesPerSecond: 256 * 1024,
-  /** The ceiling of a room: a class comes in at once, and then types and sends heartbeats. */
-  frameBytesPerRoomBurst: 64 * 1024 * 1024,
-  frameBytesPerRoomPerSecond: 512 * 1024,
-  /** Rooms cost nothing, so an address has a bound too: a school with four such classes. */
+  /**
+   * The ceiling of a room: what thirty typists without direct links need (`npm run bench -- class`),
+   * plus half. A quarter of the burst holds what their links send at once after a pause.
+   */
+  frameBytesPerRoomBurst: 128 * 1024 * 1024,
+  frameBytesPerRoomPerSecond: 4400 * 1024,
+  /** Rooms cost nothing, so an address has the same bound. */
   frameBytesPerAddressBurst: 128 * 1024 * 1024,
-  frameBytesPerAddressPerSecond: 2 * 1024 * 1024,
+  frameBytesPerAddressPerSecond: 4400 * 1024,
   /** What the operator pays for at most: a third of a line of 100 Mbit/s. */
   frameBytesInAllBurst: 512 * 1024 * 1024,
   frameBytesInAllPerSecond: 4 * 1024 * 1024,

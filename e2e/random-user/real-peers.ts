@@ -11,6 +11,7 @@ import {
   type Device,
   type Look,
   type OpenDriver,
+  type PasteSource,
   type Views,
 } from '../../src/app/testing/random-user/driver.ts';
 import { htmlOfExport } from '../../src/app/testing/random-user/exported.ts';
@@ -148,11 +149,54 @@ class RealPeer implements Device {
     this.#clipboard = await this.#page.evaluate(cuts => probe.copy(cuts), isCut);
     return this.#clipboard['text/plain'] ?? '';
   }
-  paste(text?: string): Promise<void> {
-    return this.#page.evaluate(
-      copied => probe.paste(copied),
-      text === undefined ? this.#clipboard : { 'text/plain': text },
+  paste(text?: string, source?: PasteSource): Promise<void> {
+    return text === undefined
+      ? this.#page.evaluate(copied => probe.paste(copied), this.#clipboard)
+      : this.#page.evaluate(given => probe.pasteText(given.text, given.source), { text, source });
+  }
+
+  async compose(word: string): Promise<void> {
+    const devtools = await this.#page.context().newCDPSession(this.#page);
+    for (let end = 1; end <= word.length; end++)
+      await devtools.send('Input.imeSetComposition', {
+        text: word.slice(0, end),
+        selectionStart: end,
+        selectionEnd: end,
+      });
+    await devtools.send('Input.insertText', { text: word });
+    await devtools.detach();
+  }
+
+  async find(text: string, replacement?: string): ReturnType<Device['find']> {
+    await this.press('Mod-f');
+    await this.#page.getByRole('search', { name: 'Find on this page' }).waitFor();
+    return (await this.#editor()).evaluate((view, given) => probe.find(view, given.text, given.replacement), {
+      text,
+      replacement,
+    });
+  }
+
+  async drag(to: number): Promise<string> {
+    return (await this.#editor()).evaluate((view, at) => probe.drag(view, at), to);
+  }
+
+  async erase(): Promise<void> {
+    await this.#page.getByRole('link', { name: 'Settings' }).click();
+    await this.#button('Erase history…').click();
+    await this.#button('Erase history').click();
+    await this.#page.getByText('You erased the history').first().waitFor({ timeout: 120_000 });
+    await this.#page.getByRole('navigation', { name: 'Documents' }).getByRole('link').first().click();
+  }
+
+  /** Waits until it writes a log other than `before`, and opens the page anew. */
+  async moved(before: string | undefined): Promise<void> {
+    await this.#page.waitForFunction(
+      old => (globalThis.peerloom?.session.replica.replicaId ?? old) !== old,
+      before,
+      { timeout: 120_000 },
     );
+    await this.reload();
+    await this.endTurn();
   }
 
   #controls(control: Control): Locator {
@@ -245,17 +289,27 @@ export const realPeers =
     };
     const lengths = () =>
       Promise.all(writers.map(({ page }) => page.evaluate(() => peerloom?.session.replica.delivered.length)));
+    const settle = async (): Promise<void> => {
+      for (const device of devices) await device.focus().then(() => device.setOnline(true));
+      await expect(async () => {
+        const before = await lengths();
+        await wait(restMs);
+        expect(new Set([...before, ...(await lengths())]).size).toBe(1);
+      }, 'repairs come to rest').toPass({ timeout: 90_000 });
+      expect(writers.flatMap(({ errors }) => errors)).toEqual([]);
+    };
     return {
       devices,
       wait,
-      async settle() {
-        for (const device of devices) await device.focus().then(() => device.setOnline(true));
-        await expect(async () => {
-          const before = await lengths();
-          await wait(restMs);
-          expect(new Set([...before, ...(await lengths())]).size).toBe(1);
-        }, 'repairs come to rest').toPass({ timeout: 90_000 });
-        expect(writers.flatMap(({ errors }) => errors)).toEqual([]);
+      settle,
+      async erase() {
+        await wait(0);
+        const logs = await Promise.all(
+          writers.map(({ page }) => page.evaluate(() => peerloom?.session.replica.replicaId)),
+        );
+        await devices[0]?.erase();
+        for (const [n, device] of devices.entries()) await device.moved(logs[n]);
+        await settle();
       },
       async close() {
         for (const { page } of writers) await page.context().close();

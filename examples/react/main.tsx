@@ -12,7 +12,8 @@ const space = await openSpace({
   signaling,
   store: true,
   autoReopen: true,
-  ...(location.hash && { link: location.hash }),
+  instance: 'main',
+  link: location.hash || undefined,
 });
 // Whoever is given this address has the same list.
 location.hash = new URL(space.link).hash;

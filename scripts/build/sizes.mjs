@@ -9,6 +9,9 @@ import { gzipSync } from 'node:zlib';
 /** A quoted script or style sheet, with the call before it if it is loaded on demand (`chunk-retry.ts`). */
 const REFERENCE = /([iI]mport\(|URL\()?["'`](?:\.\/)?(?:assets\/)?([\w.-]+\.(?:js|css))["'`]/g;
 
+/** Vite's list of what it requests together with lazy chunks. */
+const PRELOADS = /^const __vite__mapDeps=.*$/m;
+
 function kindOf(from, call, name) {
   if (call === 'URL(') return 'worker';
   // A script names a style sheet only to load it with a lazy chunk.
@@ -30,7 +33,7 @@ export function downloadsOf(folder) {
   const offlineCopy = cachedBy('sw.js');
   const code = offlineCopy.filter(file => /^index\.html$|^assets\/.*\.(?:js|css)$/.test(file));
   const edgesOf = file =>
-    [...read(file).matchAll(REFERENCE)]
+    [...read(file).replace(PRELOADS, '').matchAll(REFERENCE)]
       .filter(([, , name]) => assets.has(name))
       .map(([, call, name]) => ({ to: `assets/${name}`, kind: kindOf(file, call, name) }));
   const edges = new Map(code.map(file => [file, edgesOf(file)]));

@@ -42,7 +42,7 @@ test('every link, anchor and picture exists, and no page loads from another orig
 });
 
 test('the reference has the public methods of every entry point, and no internal ones', () => {
-  for (const entry of Object.keys(manifest.exports))
+  for (const entry of Object.keys(manifest.exports).filter(path => path !== './package.json'))
     expect(
       htmlByPage.get(`dist-lib/reference/peerloom.${entry.slice(2)}.html`)?.includes('id="example"'),
       entry,

@@ -71,34 +71,33 @@ const inSpreading = (name, says, ...edits) => ({ name, says, file: 'src/replica/
 
 /** Bugs of the tree along which batches go (src/replica/peers/broadcast.ts). */
 export const spreadingPlants = [
-  inSpreading('lazy-repair-dropped', 'what is passed on is named to nobody', ['this.#name(key, from);', '']),
-  inSpreading('graft-ignored', 'a peer that asks for what was named gets nothing', [
-    "if (batch !== undefined) this.#context.send(peer, { type: 'push', batch: batch.bytes });",
+  inSpreading('lazy-repair-dropped', 'what is passed on is named to nobody', [
+    'this.#name(batch, from);',
     '',
   ]),
-  inSpreading(
-    'graft-without-a-branch',
-    'a peer that asks gets the batch and stays lazy on both ends',
-    [
-      '/** `peer` wants these, and all that comes. */\n  grafted(peer: ReplicaId, keys: readonly Short[]): void {\n    this.#lazy.delete(peer);',
-      'grafted(peer: ReplicaId, keys: readonly Short[]): void {',
-    ],
-    [
-      'for (const [peer, keys] of wanted) {\n      this.#lazy.delete(peer);',
-      'for (const [peer, keys] of wanted) {',
-    ],
-  ),
+  inSpreading('graft-ignored', 'a peer that asks for what was named gets nothing', [
+    "lazy.delete(peer);\n      this.#context.send(peer, { type: 'push', batch: batch.bytes });",
+    'lazy.delete(peer);',
+  ]),
+  inSpreading('graft-without-a-branch', 'a peer that asks gets the batch and stays lazy', [
+    'this.#trees.get(batch.replicaId)?.lazy.delete(peer);',
+    '',
+  ]),
   inSpreading('prune-ignored', 'a peer that is asked to name instead of push goes on pushing', [
-    'pruned(peer: ReplicaId): void {\n    this.#lazy.add(peer);',
-    'pruned(_peer: ReplicaId): void {',
+    'this.#treeOf(author).lazy.add(peer);',
+    'return;',
+  ]),
+  inSpreading('one-tree-for-all', 'a prune counts for every author', [
+    'this.#treeOf(author).lazy.add(peer);',
+    'for (const tree of [this.#treeOf(author), ...this.#trees.values()]) tree.lazy.add(peer);',
   ]),
   inSpreading('prune-never-sent', 'a second copy tells its sender nothing', [
-    "this.#context.send(peer, { type: 'prune' });",
-    '',
+    "this.#context.send(peer, { type: 'prune', author });",
+    'return;',
   ]),
   inSpreading('first-bringer-pruned', 'the peer that brought it first is taken for lazy', [
-    'this.#remember(key, undefined);\n      this.#lazy.delete(peer);',
-    "this.#remember(key, undefined);\n      this.#lazy.add(peer);\n      this.#context.send(peer, { type: 'prune' });",
+    ' && tree.parent !== peer',
+    '',
   ]),
   inSpreading('passed-back', 'a batch goes back to the peer that brought it', [
     'if (peer !== from) this.#context',

@@ -31,6 +31,9 @@ export const DEPENDANTS = [
   [
     /^(?:src|examples)\/coursework\//,
     'src/coursework/check.test.ts',
+    'src/coursework/maelstrom.test.ts',
+    'src/coursework/mutants/mutants.test.ts',
+    'src/coursework/workloads/workloads.test.ts',
     'src/coursework/virtual/environment.test.ts',
     'e2e/lab-run.spec.ts',
   ],

@@ -9,7 +9,9 @@ test('every folder of the app and every entry point of the package is part of a 
     .filter(entry => entry.isDirectory() && entry.name !== 'testing')
     .map(({ name }) => `app/${name}`);
   const manifest = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
-  const entries = Object.keys(manifest.exports).map(path => path.replace('.', 'peerloom'));
+  const entries = Object.keys(manifest.exports)
+    .filter(path => path !== './package.json')
+    .map(path => path.replace('.', 'peerloom'));
   const listed = FEATURES.flatMap(([, code]) => code.split(' '));
   expect([...folders, ...entries].filter(code => !listed.includes(code))).toEqual([]);
 });

@@ -36,6 +36,8 @@ export const load = {
   /** For a guest at once; for everybody else once the page is on its way to the screen. */
   links: () => import('./runtime/links.ts'),
   peerNetwork: () => import('../replica/peers/peer-network.ts'),
+  /** For a guest at once, since a long history begins with a checkpoint. Otherwise the runtime asks for it. */
+  packs: () => import('../space/tab/tab-history.ts'),
 
   // Once the page is shown and can be written on.
   beside: () => import('./workspace/beside.ts'),
@@ -134,13 +136,23 @@ const editorWithinMs = 2000;
 let editorWait: Promise<unknown> | undefined;
 
 /** Resolves when the editor has loaded, has failed to, or takes too long. */
-export const editorSettled = (): Promise<unknown> =>
+const editorSettled = (): Promise<unknown> =>
   (editorWait ??= new Promise(resolve => {
     setTimeout(resolve, editorWithinMs);
     load.editor().then(resolve, resolve);
   }));
 
+let extrasWait: Promise<unknown> | undefined;
+
+/** What a page can do without is not requested before `until` resolves. Call it before the page is drawn. */
+export function postponeExtras(until: Promise<unknown>): void {
+  extrasWait = until;
+}
+
+/** Resolves when the line is free for what a page can do without. */
+export const lineIsFree = (): Promise<unknown> => editorSettled().then(() => extrasWait);
+
 /** Runs `run` once the page can be typed in. Whatever loads before that shares the line with the editor. */
 export function afterOpening(run: () => void): void {
-  void editorSettled().then(() => afterFirstPicture(run));
+  void lineIsFree().then(() => afterFirstPicture(run));
 }

@@ -19,14 +19,15 @@ async function main(): Promise<void> {
     return;
   }
   const arrival = arrive();
-  // In the order in which they are needed. A guest sees nothing before somebody is reached, so
-  // everything else comes after the way there. The editor is the exception: the browser takes
-  // longest to compile it, and does so beside the page's thread.
+  // In the order in which they are needed. A guest's link takes many round trips after its code has
+  // loaded, and the mailbox's text has to be checked and stored. The editor loads meanwhile.
   if (arrival.type === 'opening') {
     const engine = load.documentEngine().catch(() => undefined);
     if (arrival.isGuest) {
       const links = load.links().catch(() => undefined);
-      preload('editor');
+      // A browser has six connections, so the first request to the mailbox goes before the other chunks.
+      await Promise.race([links, arrival.underWay]);
+      preload('mailbox', 'packs', 'editor');
       await links;
       await engine;
     }

@@ -2,7 +2,7 @@
 import { MissingInBrowser } from '../storage/indexeddb/missing-in-browser.ts';
 import { keptAside } from '../storage/indexeddb/spaces-aside.ts';
 import type { Arrival } from './runtime/arrival.ts';
-import { afterOpening, editorSettled, load, whenLoaded } from './chunks.ts';
+import { afterOpening, lineIsFree, load, whenLoaded } from './chunks.ts';
 import { invitationHere, stayHere } from './sharing/invitation.ts';
 import { isRouteOf, parseRoute, type Route } from './session/route.ts';
 import { appRoot } from './session/app-root.ts';
@@ -29,24 +29,25 @@ const own = () => ({
 
 /**
  * On a first visit the fonts would share the line with the editor, so the frame uses the system's until
- * the editor is there. Then they are requested at once: a browser would wait until it has laid out a
+ * the editor is there, and a guest's text is `shown`. Then they are requested at once: a browser would wait until it has laid out a
  * word in them, and would draw that word twice.
  */
-async function loadFacesAfterEditor(): Promise<void> {
+async function loadFacesAfterEditor(shown: Promise<void> | undefined): Promise<void> {
   const { classList } = document.documentElement;
   classList.add('system-fonts');
-  await editorSettled();
+  await shown;
+  await lineIsFree();
   classList.remove('system-fonts');
   for (const face of ['Source Sans 3 Variable', 'Source Serif 4 Variable'])
     document.fonts.load(`1em '${face}'`).catch(() => undefined);
 }
 
 export function start(root: HTMLElement, arrival: Arrival): void {
-  if (arrival.type === 'opening') void loadFacesAfterEditor();
-  show(root, arrival).catch((error: unknown) => {
+  const shown = show(root, arrival).catch((error: unknown) => {
     console.error(error);
     shell.showFailed(root, failureOf(error, arrival));
   });
+  if (arrival.type === 'opening') void loadFacesAfterEditor(arrival.isGuest ? shown : undefined);
   // A page that comes back from the browser's back-forward cache has closed its space, so it starts
   // again.
   addEventListener('pageshow', event => {

@@ -5,6 +5,7 @@ import {
   checkLinearizable,
   checkTransactions,
   registerModel,
+  shrinkHistory,
   violations,
   type RecordedTransaction,
 } from './index.ts';
@@ -58,8 +59,6 @@ test.each([
   ['ops[0] uses a list', { ops: [['append', 8, 1]] }],
   ['ops[0] must', { ops: ['r', 7, 1] }],
   ['invoked must', { invoked: '10:00', returned: '10:01' }],
-  ['invokedAt is not read', { invokedAt: 1 }],
-  ['session is not read', { session: 1 }],
 ])('an unreadable transaction is named: %s', (field, slip) => {
   const history = [ana, { ...bo, ...slip }] as never;
   expect(() => checkTransactions(history)).toThrow(`transaction 1 (Bo): ${field}`);
@@ -79,4 +78,70 @@ test('no level allows a read of an aborted, intermediate or invented value', () 
   expect(verdictOf({ ...ana, ops: [...ana.ops, ['w', 7, 2]] }, bo)).toBe('violated');
   expect(verdictOf({ ...ana, ops: [...ana.ops, ['r', 7, null]] })).toBe('violated');
   expect(verdictOf({ ...ana, ops: [['r', 7, null]] }, bo)).toBe('violated');
+});
+
+test.each([
+  { endpoint: '/pay' },
+  { caller: 'shop' },
+  { clientVersion: '2.1' },
+  { completed: true },
+  { startedAt: 5 },
+  { returned: 5 },
+])('transactions with %j are judged', own => {
+  const skew: RecordedTransaction[] = [
+    {
+      ...ana,
+      ...own,
+      ops: [
+        ['r', 8, null],
+        ['w', 7, 1],
+      ],
+    },
+    {
+      ...bo,
+      ...own,
+      ops: [
+        ['r', 7, null],
+        ['w', 8, 1],
+      ],
+    },
+  ];
+  expect(violations(checkTransactions(skew), 'serializable')).toMatchObject([{ type: 'G2-item' }]);
+  expect(checkLevel(skew, 'snapshot-isolation').type).toBe('holds');
+});
+
+test.each([
+  ['session is not read', { session: 1 }, { session: 1 }],
+  ['invokedAt is not read', { invokedAt: 0, returnedAt: 1 }, { invokedAt: 2, returnedAt: 3 }],
+])('a misnamed field is refused only if it hides a stale read: %s', (message, first, second) => {
+  const reading = (value: number | null): RecordedTransaction[] => [
+    { ...ana, ...first },
+    { ...bo, ...second, ops: [['r', 7, value]] },
+  ];
+  expect(checkTransactions(reading(1)).anomalies).toEqual([]);
+  expect(checkLevel(reading(1), 'strict-serializable').type).toBe('holds');
+  expect(() => checkTransactions(reading(null))).toThrow(message);
+  expect(() => checkLevel(reading(null), 'strict-serializable')).toThrow(message);
+});
+
+test.each([{ returnedAt: 1 }, { returnedAt: undefined, host: 'a' }])(
+  'an operation without an answer survives JSON: %j',
+  fields => {
+    const verdictOf = (seen: number) =>
+      checkLinearizable(
+        registerModel,
+        JSON.parse(JSON.stringify([{ ...write(1), ...fields, output: undefined }, read(seen)])) as never,
+      ).type;
+    expect([verdictOf(1), verdictOf(2)]).toEqual(['linearizable', 'not-linearizable']);
+  },
+);
+
+test('a model may start from undefined, unless the verdict depends on what that means', () => {
+  const model = { ...registerModel, initial: undefined };
+  expect(checkLinearizable(model, [write(1), read(1)] as never).type).toBe('linearizable');
+  const stale = [write(1), read(null)] as never;
+  const verdict = checkLinearizable(model, stale);
+  expect(verdict.type).toBe('not-linearizable');
+  expect(shrinkHistory(model, stale, verdict as never).indexes).toEqual([0, 1]);
+  expect(() => checkLinearizable(model, [read(null)] as never)).toThrow('model.initial');
 });

@@ -36,8 +36,8 @@ describe('the assignments', { tags: 'rest' }, () => {
   });
 });
 
-const proxyTo = (service: string): string =>
-  `for (const type of ['read', 'write', 'cas']) on(type, body => call('${service}', body));`;
+const proxyTo = (service: string, answer = 'reply'): string =>
+  `for (const type of ['read', 'write', 'cas']) on(type, body => call('${service}', body).then(reply => ${answer}));`;
 const counterOn = (service: string, beforeRead = ''): string => `
   const read = async () => (await call('${service}', { type: 'read', key: 'sum' })).value ?? 0;
   on('read', async () => { ${beforeRead}; return { value: await read() }; });
@@ -64,7 +64,14 @@ test.each([
   ['silence', 'echo', `on('echo', () => new Promise(() => {}));`, /not one echo request succeeded/],
   ['only errors', 'lin-kv', `on('read', () => error(20)); on('cas', () => error(20));`, /not one write request succeeded/],
   ['one dead node', 'echo', `on('echo', ({ echo }) => node.id === 'n1' ? error(13) : { echo });`, /n1 did not serve the final echo/],
-  ['a refusal', 'echo --availability total', `let n = 0; on('echo', ({ echo }) => n++ ? { echo } : error(11));`, /fewer than --availability/],
+  ['a refusal', 'unique-ids --availability total', `let n = 0; on('generate', () => n++ ? { id: node.id + n } : error(11));`, /fewer than --availability/],
+  ['one error', 'echo', `let n = 0; on('echo', ({ echo }) => n++ ? { echo } : error(11));`, /every echo request must succeed/],
+  ['losing what a read has seen', 'g-set --node-count 1', `${localSet('if (value.push(element) === 1) return error(13)')} setTimeout(() => value.shift(), 5000);`, /Lost element: a read at n0 had/],
+  ['forgetting a later key', 'lin-kv', proxyTo('lin-kv', 'body.key === 3 && performance.now() > 5000 ? error(20) : reply'), /Not linearizable: .* on key 3/],
+  ['hiding a later key', 'lin-kv', proxyTo('lin-kv', 'body.key === 3 && performance.now() > 5000 ? error(11) : reply'), /no node served the final read key=3/],
+  ['error 20 for another value', 'lin-kv --time-limit 8', proxyTo('lin-kv', 'reply.code === 22 ? error(20) : reply'), /result of the cas .* Error 20 says/],
+  ['error 22 for a missing key', 'lin-kv', proxyTo('lin-kv', `body.type === 'cas' && reply.code === 20 ? error(22) : reply`), /result of the cas/],
+  ['one message a chunk', 'echo --rate 200', `${echo} process.stdin.on('data', chunk => JSON.parse(chunk));`, /Crash: .* \d lines in one chunk/],
   ['a rejection', 'echo', `on('echo', body => body.a.b);`, /Crash: .* while handling .*"echo"[^]*TypeError[^]*main\.mjs:2/],
   ['an exception', 'echo', `setTimeout(() => process.nextTick(() => oops), 5);`, /threw an exception in a timer[^]*oops is not defined/],
   ['a syntax error', 'echo', `let x = ;`, /while starting[^]*main\.mjs:2[^]*SyntaxError/],
@@ -86,6 +93,8 @@ test.each([
   ['a proxy to the service', 'lin-kv --nemesis partition', proxyTo('lin-kv')],
   ['seq-kv with a write before each read', 'g-counter', counterOn('seq-kv', `await call('seq-kv', { type: 'write', key: 'x', value: Math.random() })`)],
   ['an outage at the final read', 'g-counter --node-count 1', `let value = 0; on('add', ({ delta }) => { value += delta; }); on('read', () => performance.now() < 15000 ? error(11) : { value });`],
+  ['frequent refusals', 'lin-kv --node-count 1 --time-limit 10', `let n = 0; ${proxyTo('lin-kv', `body.type === 'read' && n++ % 3 ? error(11) : reply`)}`],
+  ['no requests', 'lin-kv --rate 0', proxyTo('lin-kv')],
   ['the timestamp oracle', 'unique-ids', `on('generate', async () => ({ id: (await call('lin-tso', { type: 'ts' })).ts }));`],
   ['an unacknowledged add', 'pn-counter --node-count 1', `let value = 0, n = 0; on('read', () => ({ value })); on('add', ({ delta }) => { value += delta; if (n++ % 2) return error(13); });`],
   ['a 64-bit counter', 'unique-ids --node-count 1', `let id = 2n ** 62n; const { log } = console; console.log = line => log(line.replace('"ID"', id++)); on('generate', () => ({ id: 'ID' }));`],
@@ -127,11 +136,31 @@ test('a huge log is cut to what the Lab opens', { tags: 'rest' }, async () => {
 describe('--bin', { tags: 'rest' }, () => {
   test.each([
     ['a correct node', echo, /^PASSED.*real time[^]*cannot be repeated/],
+    [
+      'a node that opens /dev/stdout',
+      `import fs from 'fs'; fs.openSync('/dev/stdin'); console.log = line => fs.appendFileSync('/dev/stdout', line + '\\n'); ${echo}`,
+      /^PASSED/,
+    ],
     ['a crash', `on('echo', body => body.a.b);`, /^FAILED[^]*exited with status 1[^]*TypeError/],
     ['debug output', `console.log('hello')`, /^FAILED[^]*not a message/],
   ])('reports %s', async (_, code, expected) => {
     const bin = `--bin="${process.execPath}" "${nodeOf(code)}"`;
     expect((await run(bin, '-w echo --node-count 2 --time-limit 0.5')).text).toMatch(expected);
+  });
+
+  test('passes arguments on, runs several times, and says when the runner fell behind', async () => {
+    const file = nodeOf(`if (process.argv[2] === "--it's") ${echo}`);
+    const report = run(
+      ['--bin', `"${process.execPath}"`, file],
+      "-w echo --node-count 1 --time-limit 0.5 --test-count 2 -- --it's",
+    );
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300);
+    expect((await report).text).toMatch(/^PASSED[^]*runner itself fell behind/);
+    expect((await report).runs).toBe(2);
+  });
+
+  test.each(['./no-such-node', 'README.md'])('%s gets no verdict', async file => {
+    await expect(run(`--bin=${file}`, '-w echo')).rejects.toThrow('must exist and be executable');
   });
 });
 
@@ -153,7 +182,8 @@ test.each([
   ['-w echo', /Name one JavaScript file/],
   ['gone.js -w echo', /no file gone\.js/],
   ['README.md -w echo', /not JavaScript.*--bin/],
-  ['--bin x -w kafka', /--workload takes one of echo.*got "kafka"/],
+  ['--bin x -w queue', /--workload takes one of echo.*got "queue"/],
+  ['test --bin x --consistency-models fast', /takes some of read-uncommitted/],
   ['--bin x -w echo --rate fast', /--rate takes a number/],
   ['--bin x -w echo --node-count 2.5', /whole number/],
   ['--bin x -w echo --nodes a,a', /distinct names/],

@@ -27,12 +27,13 @@ export function useChecker() {
     return join(folder, Object.keys(files)[0] ?? '');
   };
   return {
+    runner,
     write,
     /** A node on the assignments' library. `code` starts on line 2. */
     nodeOf: (code: string) =>
       write({ 'main.mjs': `import { call, error, node, on, send } from '../node.mjs';\n${code}` }),
-    run: async (program: string, flags: string) => {
-      const result = await check(parseOptions([program, ...flags.split(' ')]), runner);
+    run: async (program: string | readonly string[], flags: string) => {
+      const result = await check(parseOptions([program, flags.split(' ')].flat()), runner);
       const report = reportOf(result, null);
       return { ...report, run: result.run, text: formatReport(report) };
     },

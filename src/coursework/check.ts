@@ -8,7 +8,7 @@ import type { VirtualRunner } from './virtual/runner.ts';
 
 /** Shrinking is bounded by work and not by time, so that its result is the same on every machine. */
 const shrinkRunsMax = 200;
-const shrinkEventsMax = 500_000;
+const shrinkEventsMax = 1_000_000;
 
 export interface Result {
   /** One for each seed that ran, before shrinking. */
@@ -23,18 +23,24 @@ const isShrinkable = (failure: RunFailure): boolean =>
   !isInconclusive(failure) && failure.kind !== 'unavailable' && failure.kind !== 'flood';
 
 export async function check(
-  { program, settings, seed, seeds, out, printsLogs }: Options,
+  { program, settings, seed, seeds, out, prints }: Options,
   runner: VirtualRunner,
 ): Promise<Result> {
-  if (program.type === 'command') {
-    const outcome = await runInRealTime(program.command, drawPlan(settings, seed));
-    return { outcomes: [outcome], run: outcome.run };
-  }
   const outcomes: Outcome[] = [];
   for (;;) {
     const plan = drawPlan(settings, seed + outcomes.length);
     const isLast = outcomes.length + 1 === seeds;
-    const outcome = await runner.run(program.file, plan, isLast && (out !== undefined || printsLogs));
+    if (program.type === 'command') {
+      const { run, ...figures } = await runInRealTime(program, plan);
+      outcomes.push({ ...figures, run: { ...run, messages: [], logs: [] } });
+      if (run.failure !== null || isLast) return { outcomes, run };
+      continue;
+    }
+    const outcome = await runner.run(
+      program.file,
+      plan,
+      isLast && (out !== undefined || Object.values(prints).includes(true)),
+    );
     outcomes.push(outcome);
     const { failure } = outcome.run;
     if (failure === null && !isLast) continue;

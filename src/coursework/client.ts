@@ -13,16 +13,16 @@ interface OpenRequest {
 
 export class Client {
   readonly #network: Network;
-  readonly #id: string;
-  readonly #node: string;
+  readonly id: string;
+  readonly node: string;
   readonly #usedIds = new Set<unknown>();
   #messageId: number;
   #open: OpenRequest | undefined;
 
   constructor(network: Network, id: string, node: string, firstMessageId: number) {
     this.#network = network;
-    this.#id = id;
-    this.#node = node;
+    this.id = id;
+    this.node = node;
     this.#messageId = firstMessageId - 1;
     network.receivers.set(id, (_, { body }, from) => this.#receive(from, body));
   }
@@ -33,23 +33,23 @@ export class Client {
 
   call(request: Request, timeoutMs: number, done: (call: Call) => void): void {
     const network = this.#network;
-    const node = this.#node;
+    const node = this.node;
     const invokedMs = network.nowMs;
     const open: OpenRequest = {
       request,
       end: reply => {
         this.#open = undefined;
-        done({ node, request, reply, invokedMs, endedMs: network.nowMs, isFinal: false });
+        done({ client: this.id, node, request, reply, invokedMs, endedMs: network.nowMs, isFinal: false });
       },
     };
     this.#open = open;
     this.#usedIds.add(++this.#messageId);
-    network.send(this.#id, { src: this.#id, dest: node, body: { ...request, msg_id: this.#messageId } });
+    network.send(this.id, { src: this.id, dest: node, body: { ...request, msg_id: this.#messageId } });
     network.schedule(timeoutMs, () => {
       if (this.#open !== open) return;
       if (open.stray !== undefined) {
         const { from, body } = open.stray;
-        const text = `Wrong in_reply_to: the ${request.type} request of ${this.#id} had msg_id ${this.#messageId}, but ${from} replied with ${show(body.in_reply_to)} as in_reply_to.`;
+        const text = `Wrong in_reply_to: the ${request.type} request of ${this.id} had msg_id ${this.#messageId}, but ${from} replied with ${show(body.in_reply_to)} as in_reply_to.`;
         network.fail(from, 'bad-reply', text, [show(body)]);
       }
       open.end();
@@ -73,11 +73,17 @@ export class Client {
     this.#network.fail(from, 'bad-reply', text, [show(body)]);
   }
 
-  #missingFrom(reply: Body, { type }: Request): string | undefined {
-    const { finalRequest, result } = workloads[this.#network.plan.workload];
+  #missingFrom(reply: Body, request: Request): string | undefined {
+    const { workload, isMaelstrom } = this.#network.plan;
+    const result = workloads[workload].results[request.type];
     if (reply.type === 'error') return Number.isInteger(reply.code) ? undefined : 'an integer in "code"';
-    if (reply.type !== `${type}_ok`) return `the type "${type}_ok" or "error"`;
-    if (type !== finalRequest.type || result.test(reply[result.field])) return undefined;
-    return `${result.is} in "${result.field}"`;
+    if (reply.type !== `${request.type}_ok`) return `the type "${request.type}_ok" or "error"`;
+    if (result?.test(reply[result.field], request) === false) return `${result.is} in "${result.field}"`;
+    if (!isMaelstrom) return undefined;
+    if ('msg_id' in reply && !/^-?\d+$/.test(show(reply.msg_id)))
+      return 'an integer in "msg_id", or no such field';
+    const allowed = ['type', 'msg_id', 'in_reply_to', result?.field];
+    const extra = Object.keys(reply).find(field => !allowed.includes(field));
+    return extra === undefined ? undefined : `no field ${show(extra)}`;
   }
 }

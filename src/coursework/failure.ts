@@ -9,6 +9,8 @@ export type FailureKind =
   | 'invented'
   | 'wrong-sum'
   | 'not-linearizable'
+  | 'wrong-offset'
+  | 'anomaly'
   | 'unavailable'
   // The node is broken.
   | 'crash'

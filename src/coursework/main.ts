@@ -5,7 +5,7 @@ import { errorMessage } from '../base/errors.ts';
 import { check } from './check.ts';
 import { isInconclusive } from './failure.ts';
 import { defaultOut, parseOptions, usage } from './options.ts';
-import { formatNote, formatReport, reportOf, toJson } from './report.ts';
+import { formatLogs, formatReport, reportOf, toJson } from './report.ts';
 import { VirtualRunner } from './virtual/runner.ts';
 
 const statuses = { passed: 0, failed: 1, error: 2 };
@@ -30,7 +30,7 @@ async function main(): Promise<void> {
   const { run } = result;
   const out = options.out ?? (run.failure === null || isInconclusive(run.failure) ? undefined : defaultOut);
   const report = reportOf(result, out === undefined ? null : save(out, toJson(run)));
-  if (options.printsLogs) process.stderr.write(run.logs.map(note => `${formatNote(note)}\n`).join(''));
+  process.stderr.write(formatLogs(run, options.prints));
   process.stdout.write(`${isJson ? toJson(report) : formatReport(report)}\n`);
   process.exitCode = statuses[report.verdict];
 }

@@ -7,6 +7,7 @@ import { SeededRandom } from '../base/random.ts';
 import { runBytesMax, type Note, type Partition, type RunMessage } from '../experiment/node-run.ts';
 import { EventHeap } from '../sim/event-heap.ts';
 import type { FailureKind, RunFailure } from './failure.ts';
+import { separates } from './partitions.ts';
 import { distributions, type Plan } from './plan.ts';
 import { clip, decodeEnvelope, show, stringify, type Envelope } from './protocol.ts';
 import { createServices } from './services.ts';
@@ -46,7 +47,7 @@ export class Network {
   readonly unfinished = { stdout: new Map<string, string>(), stderr: new Map<string, string>() };
   /** `serverMessages` are those that neither come from a client nor go to one. */
   readonly counts = { events: 0, messages: 0, serverMessages: 0 };
-  partitions: readonly Partition[] = [];
+  readonly partitions: Partition[] = [];
   nowMs = 0;
   /** The first failure ends the run. */
   failure: RunFailure | undefined;
@@ -55,12 +56,14 @@ export class Network {
   readonly #servers: ReadonlySet<string>;
   readonly #links = new Map<string, { readonly random: SeededRandom; lastDueMs: number }>();
   readonly #sent = new Map<string, { readonly sinceMs: number; count: number }>();
+  /** The receivers of the latest messages between servers. */
+  readonly #recentReceivers: string[] = [];
 
   constructor(plan: Plan, isRecording: boolean) {
     this.plan = plan;
     this.isRecording = isRecording;
     this.#random = new SeededRandom(`network ${plan.seed}`);
-    const services = createServices(this.#random.split('services'));
+    const services = createServices(this.#random.split('services'), plan.isMaelstrom);
     this.#servers = new Set([...plan.nodes, ...services.keys()]);
     for (const [name, service] of services)
       this.receivers.set(name, (_, { src, body }) => {
@@ -80,6 +83,31 @@ export class Network {
     this.nowMs = Math.max(this.nowMs, this.nextMs);
     this.counts.events++;
     this.#events.pop()?.run();
+  }
+
+  /** The plan's times count from now. */
+  schedulePartitions(): void {
+    const { nowMs, plan } = this;
+    for (const { fromMs, untilMs, isAimed = false, ...shape } of plan.partitions) {
+      const partition = {
+        fromMs: nowMs + fromMs,
+        untilMs: nowMs + Math.min(untilMs, plan.durationMs),
+        ...shape,
+      };
+      this.partitions.push(partition);
+      // A message's fate is decided when it is sent, so the side is chosen a hop ahead.
+      if (isAimed)
+        this.schedule(
+          Math.max(0, fromMs - plan.latencyMs - 1),
+          () => (partition.side = this.#withBusiest(partition.side)),
+        );
+    }
+  }
+
+  #withBusiest(side: readonly string[]): readonly string[] {
+    const load = (node: string): number => this.#recentReceivers.filter(to => to === node).length;
+    const busiest = [...side, ...this.plan.nodes].reduce((a, b) => (load(b) > load(a) ? b : a));
+    return side.includes(busiest) ? side : side.with(0, busiest).sort();
   }
 
   fail(node: string, kind: FailureKind, text: string, details: readonly string[] = []): void {
@@ -149,6 +177,8 @@ export class Network {
       this.messages.add({ from, to, sentMs: this.nowMs, dueMs, isLost, type, body: json });
     }
     if (isLost) return;
+    if (isInternal) this.#recentReceivers.push(to);
+    if (this.#recentReceivers.length > 8 * this.plan.nodes.length) this.#recentReceivers.shift();
     this.#events.push(dueMs, () => this.receivers.get(to)?.(stringify({ id, ...envelope }), envelope, from));
   }
 
@@ -168,7 +198,9 @@ export class Network {
   /** Clients and services are always reachable. */
   #isCut(from: string, to: string, atMs: number): boolean {
     const { nodes } = this.plan;
-    const side = this.partitions.find(({ fromMs, untilMs }) => fromMs <= atMs && atMs < untilMs)?.side;
-    return side?.includes(from) !== side?.includes(to) && nodes.includes(from) && nodes.includes(to);
+    const partition = this.partitions.find(({ fromMs, untilMs }) => fromMs <= atMs && atMs < untilMs);
+    return (
+      partition !== undefined && nodes.includes(from) && nodes.includes(to) && separates(partition, from, to)
+    );
   }
 }

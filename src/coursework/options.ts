@@ -2,7 +2,9 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, extname } from 'node:path';
 import { parseArgs } from 'node:util';
+import { levelRules, type IsolationLevel } from '../consistency/transactions/check.ts';
 import { runNodesMax } from '../experiment/node-run.ts';
+import type { Command } from './node-process.ts';
 import { distributions, topologies, type Settings } from './plan.ts';
 import { show } from './protocol.ts';
 import { workloads } from './workloads/workloads.ts';
@@ -12,7 +14,8 @@ const requestsMax = 100_000;
 export const defaultOut = 'peerloom-run.json';
 
 export const usage = `peerloom check FILE.js --workload NAME [options]
-peerloom check --bin COMMAND --workload NAME [options]
+peerloom check --bin COMMAND --workload NAME [options] [-- ARGUMENTS]
+peerloom check test ...     with the defaults and the stricter rules of "maelstrom test"
 
 Tests a node that speaks Maelstrom's protocol. A JavaScript file runs in virtual time, over many seeds.
 A command runs once, in real time. This is no sandbox: the node can do whatever you can.
@@ -27,14 +30,20 @@ A command runs once, in real time. This is no sandbox: the node can do whatever 
   --latency-dist NAME       ${namesOf(distributions)} (constant)
   --topology NAME           ${namesOf(topologies)} (grid)
   --nemesis partition       partition the network from time to time
-  --nemesis-interval SECONDS  the mean length of a partition, and of the pause after it (10)
+  --nemesis-interval SECONDS  the mean length of a partition, and of the pause after it (10, less in some seeds)
   --availability SHARE      the share of requests that must succeed: 0 to 1, or total (0)
-  --seeds N                 how many seeds to run (20, or 1 with --seed)
+  --consistency-models A,B  what transactions must satisfy, such as read-committed (strict-serializable)
+  --key-count N             keys in use at a time (10 for transactions, 4 for kafka)
+  --max-writes-per-key N    writes until a key is replaced (16 for transactions, 128 for kafka)
+  --max-txn-length N        operations in a transaction (4)
+  --test-count N            how many runs, also with --bin
+  --seeds N                 how many seeds to run (20; 100 for lin-kv in partitions; 1 with --seed)
   --seed N                  the first seed (1)
   --message-limit N         more messages from a node in a second are a flood (10000)
   --step-timeout SECONDS    a longer computation in virtual time is an endless loop (3)
   --out FILE                record the run here, even if it passes (${defaultOut}, if it fails)
   --log-stderr              print the nodes' logs of the recorded run
+  --log-net-send, --log-net-recv  print its messages, as sent or as received
   --json                    print the report as JSON
 
 Exit status: 0 passed, 1 failed, 2 no verdict.`;
@@ -42,13 +51,13 @@ Exit status: 0 passed, 1 failed, 2 no verdict.`;
 export interface Options {
   readonly program:
     | { readonly type: 'script'; readonly file: string }
-    | { readonly type: 'command'; readonly command: string };
+    | ({ readonly type: 'command' } & Command);
   readonly settings: Settings;
   readonly seed: number;
   readonly seeds: number;
   readonly stepTimeoutMs: number;
   readonly out: string | undefined;
-  readonly printsLogs: boolean;
+  readonly prints: { readonly stderr: boolean; readonly sent: boolean; readonly received: boolean };
 }
 
 const text = { type: 'string' } as const;
@@ -67,19 +76,37 @@ const flags = {
   nemesis: text,
   'nemesis-interval': text,
   availability: text,
+  'consistency-models': text,
+  'key-count': text,
+  'max-writes-per-key': text,
+  'max-txn-length': text,
+  'test-count': text,
   seeds: text,
   seed: text,
   'message-limit': text,
   'step-timeout': text,
   out: text,
   'log-stderr': { type: 'boolean' },
+  'log-net-send': { type: 'boolean' },
+  'log-net-recv': { type: 'boolean' },
   json: { type: 'boolean' },
 } as const;
 type Flag = keyof typeof flags;
 
-function programOf([file, ...others]: readonly string[], command = ''): Options['program'] {
-  if (command !== '' && file === undefined) return { type: 'command', command };
-  if (command !== '' || file === undefined || others.length > 0)
+const ownDefaults = { workload: '', concurrency: '2n', rate: 10, seconds: 20, messageLimit: 10_000 };
+/** Maelstrom has no limit on messages. This one only keeps a flood from filling the memory. */
+const maelstromDefaults = {
+  workload: 'lin-kv',
+  concurrency: '1n',
+  rate: 5,
+  seconds: 60,
+  messageLimit: 100_000,
+};
+
+function programOf(words: readonly string[], command = ''): Options['program'] {
+  if (command !== '') return { type: 'command', command, args: words };
+  const [file, ...others] = words;
+  if (file === undefined || others.length > 0)
     throw new Error('Name one JavaScript file, or a command in quotes: --bin "python3 node.py". See --help.');
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true)
     throw new Error(`There is no file ${file}.`);
@@ -90,7 +117,12 @@ function programOf([file, ...others]: readonly string[], command = ''): Options[
 
 /** Throws an error that names the wrong argument. */
 export function parseOptions(args: readonly string[]): Options {
-  const config = { args: [...args], options: flags, allowPositionals: true } as const;
+  // The last of the Gossip Glomers challenges prints its flag with an en dash.
+  const config = {
+    args: args.map(arg => (arg === '–-nemesis' ? '--nemesis' : arg)),
+    options: flags,
+    allowPositionals: true,
+  } as const;
   for (const token of parseArgs({ ...config, strict: false, tokens: true }).tokens)
     if (token.kind === 'option' && !Object.hasOwn(flags, token.name))
       throw new Error(`${token.rawName} is not an option. See --help.`);
@@ -113,7 +145,28 @@ export function parseOptions(args: readonly string[]): Options {
     return Object.hasOwn(table, name) ? (name as Name) : refuse(flag, `one of ${namesOf(table)}`);
   }
 
-  const program = programOf(positionals, values.bin);
+  function levels(): IsolationLevel[] {
+    const given = values['consistency-models'] ?? 'strict-serializable';
+    return given
+      .split(',')
+      .map(name => name.trim().replace(/^strong-serializable$/, 'strict-serializable'))
+      .map(name =>
+        Object.hasOwn(levelRules, name)
+          ? (name as IsolationLevel)
+          : refuse('consistency-models', `some of ${namesOf(levelRules)}`),
+      );
+  }
+  const optional = (flag: Flag, max: number) =>
+    values[flag] === undefined ? undefined : integer(flag, 1, 1, max);
+
+  // Where nothing else names the node, `test` is the name of its file.
+  const isMaelstrom = args[0] === 'test' && (values.bin !== undefined || positionals.length > 1);
+  const defaults = isMaelstrom ? maelstromDefaults : ownDefaults;
+  const program = programOf(positionals.slice(isMaelstrom ? 1 : 0), values.bin);
+  if (isMaelstrom) {
+    if (values['node-count'] === undefined) values.nodes ??= 'n1,n2,n3,n4,n5';
+    else delete values.nodes;
+  }
   const names =
     values.nodes === undefined || /^\d+$/.test(values.nodes) ? undefined : values.nodes.split(/\s*,\s*/);
   const count = integer(
@@ -122,7 +175,7 @@ export function parseOptions(args: readonly string[]): Options {
     1,
     runNodesMax,
   );
-  const { concurrency = '2n', nemesis, out } = values;
+  const { concurrency = defaults.concurrency, nemesis, out } = values;
   const nodes = names ?? Array.from({ length: count }, (_, at) => `n${at}`);
   if (
     nodes.length > Math.min(runNodesMax, new Set(nodes).size) ||
@@ -133,32 +186,56 @@ export function parseOptions(args: readonly string[]): Options {
   if (out !== undefined && statSync(dirname(out), { throwIfNoEntry: false })?.isDirectory() !== true)
     refuse('out', 'a file in a folder that exists');
   if (program.type === 'command' && values.seeds !== undefined)
-    throw new Error('--bin runs once, so it takes no --seeds.');
+    throw new Error('A run of --bin cannot be repeated, so it takes no --seeds. Use --test-count.');
+  const availability = values.availability === 'total' ? 1 : number('availability', 0, 0, 1);
+  // A share that a correct node reaches beside a stable majority is out of its reach in rings and storms.
+  const needsMajority = availability > 0 && availability < 1;
   const settings: Settings = {
-    workload: choice('workload', workloads),
+    isMaelstrom,
+    workload: choice('workload', workloads, defaults.workload),
     nodes,
     clients:
       integer('concurrency', 2, 1, 1000, concurrency.replace(/n$/, '')) *
       (concurrency.endsWith('n') ? nodes.length : 1),
-    rate: number('rate', 10, 0.01, 10_000),
-    durationMs: 1000 * number('time-limit', 20, 0.1, 3600),
+    rate: number('rate', defaults.rate, 0, 10_000),
+    durationMs: 1000 * number('time-limit', defaults.seconds, 0.1, 3600),
     recoveryMs: 1000 * number('recovery-time', 10, 0, 3600),
     latencyMs: number('latency', 0, 0, 10_000),
     distribution: choice('latency-dist', distributions, 'constant'),
     topology: choice('topology', topologies, 'grid'),
-    partitionMs: nemesis === undefined ? undefined : 1000 * number('nemesis-interval', 10, 0.1, 3600),
-    availability: values.availability === 'total' ? 1 : number('availability', 0, 0, 1),
-    messageLimit: integer('message-limit', 10_000, 1, 1e7),
+    nemesis:
+      nemesis === undefined
+        ? undefined
+        : {
+            intervalMs: 1000 * number('nemesis-interval', 10, 0.1, 3600),
+            hasStorms: !isMaelstrom && !needsMajority && values['nemesis-interval'] === undefined,
+            hasRings: isMaelstrom || !needsMajority,
+          },
+    availability,
+    messageLimit: integer('message-limit', defaults.messageLimit, 1, 1e7),
+    keyCount: optional('key-count', 10_000),
+    writesPerKeyMax: optional('max-writes-per-key', 1e9),
+    transactionLengthMax: integer('max-txn-length', 4, 1, 100),
+    levels: levels(),
   };
   if (settings.rate * settings.durationMs > 1000 * requestsMax)
     throw new Error(`--rate times --time-limit must be at most ${requestsMax} requests.`);
+  // Some classic bugs of consensus show in only a few of a hundred seeds.
+  const seeds = settings.workload === 'lin-kv' && settings.nemesis?.hasStorms === true ? 100 : 20;
   return {
     program,
     settings,
     seed: integer('seed', 1, 0, 1e15),
-    seeds: integer('seeds', values.seed === undefined ? 20 : 1, 1, 100_000),
+    seeds:
+      optional('seeds', 100_000) ??
+      optional('test-count', 100_000) ??
+      (values.seed === undefined && program.type === 'script' ? seeds : 1),
     stepTimeoutMs: 1000 * number('step-timeout', 3, 0.1, 3600),
     out,
-    printsLogs: values['log-stderr'] === true,
+    prints: {
+      stderr: values['log-stderr'] === true,
+      sent: values['log-net-send'] === true,
+      received: values['log-net-recv'] === true,
+    },
   };
 }

@@ -1,7 +1,8 @@
 /** Everything that the options and a seed decide about a run, as data, so that it can be shrunk. */
 import { SeededRandom } from '../base/random.ts';
-import { runPartitionsMax, type Partition } from '../experiment/node-run.ts';
+import { drawPartitions, type Nemesis, type PlannedPartition } from './partitions.ts';
 import type { Request } from './protocol.ts';
+import type { WorkloadSettings } from './workloads/workload.ts';
 import { workloads } from './workloads/workloads.ts';
 
 const tree = (children: number) => (low: number, high: number) => Math.floor((high - 1) / children) === low;
@@ -27,7 +28,9 @@ export const distributions = {
   exponential: (fraction: number) => -Math.log(1 - fraction),
 };
 
-export interface Settings {
+export interface Settings extends WorkloadSettings {
+  /** The command began with `test`: Maelstrom's rules apply also where they would fail a correct node. */
+  readonly isMaelstrom: boolean;
   readonly workload: keyof typeof workloads;
   readonly nodes: readonly string[];
   readonly clients: number;
@@ -39,8 +42,8 @@ export interface Settings {
   readonly latencyMs: number;
   readonly distribution: keyof typeof distributions;
   readonly topology: keyof typeof topologies;
-  /** The mean length of a partition, and of the pause after it. Undefined: no partitions. */
-  readonly partitionMs: number | undefined;
+  /** Undefined: no partitions. */
+  readonly nemesis: Nemesis | undefined;
   /** The fraction of requests that must succeed. */
   readonly availability: number;
   /** How many messages a node may send in a second. */
@@ -51,7 +54,7 @@ export interface Settings {
 export interface Plan extends Settings {
   readonly seed: number;
   readonly requests: readonly { readonly atMs: number; readonly client: number; readonly body: Request }[];
-  readonly partitions: readonly Partition[];
+  readonly partitions: readonly PlannedPartition[];
 }
 
 export function neighboursOf({
@@ -64,7 +67,7 @@ export function neighboursOf({
 }
 
 export function drawPlan(settings: Settings, seed: number): Plan {
-  const { workload, rate, durationMs, clients } = settings;
+  const { workload, rate, durationMs, clients, nemesis } = settings;
   const random = new SeededRandom(`plan ${seed}`);
   const times: number[] = [];
   while (times.length < (rate * durationMs) / 1000) {
@@ -72,31 +75,16 @@ export function drawPlan(settings: Settings, seed: number): Plan {
     const shared = random.below(4) === 0 ? times.at(-1) : undefined;
     times.push(shared ?? random.fraction() * durationMs);
   }
+  const drawOperation = workloads[workload].generator(random, settings);
   const requests = times
     .sort((a, b) => a - b)
     .map((atMs, index) => ({
       atMs,
       client: random.below(clients),
-      body: workloads[workload].request(index, random),
+      body: drawOperation(index),
     }));
-  return { ...settings, seed, requests, partitions: drawPartitions(settings, random.split('partitions')) };
-}
-
-function drawPartitions({ nodes, partitionMs, durationMs }: Settings, random: SeededRandom): Partition[] {
-  const partitions: Partition[] = [];
-  if (partitionMs === undefined || nodes.length < 2) return partitions;
-  const interval = (): number => (0.5 + random.fraction()) * partitionMs;
-  // Even a short run has one.
-  let fromMs = Math.min(interval(), ((0.5 + random.fraction()) * durationMs) / 3);
-  while (fromMs < durationMs && partitions.length < runPartitionsMax) {
-    const side = [...nodes];
-    const size = 1 + random.below(Math.floor(nodes.length / 2));
-    while (side.length > size) side.splice(random.below(side.length), 1);
-    const untilMs = fromMs + interval();
-    partitions.push({ fromMs, untilMs, side });
-    fromMs = untilMs + interval();
-  }
-  return partitions;
+  const run = { ...settings, seed, requests };
+  return { ...run, partitions: nemesis ? drawPartitions(nemesis, run, random.split('partitions')) : [] };
 }
 
 /** Removes requests and partitions (ddmin, Zeller & Hildebrandt 2002), then idle time, while the plan `fails`. */

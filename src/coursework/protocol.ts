@@ -19,7 +19,7 @@ export const clip = (text: string, most = 160): string =>
   text.length > most ? `${text.slice(0, most)}…` : text;
 export const show = (value: unknown): string => (value === undefined ? 'nothing' : clip(stringify(value)));
 
-const isObject = (value: unknown): value is Body =>
+export const isObject = (value: unknown): value is Body =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /**

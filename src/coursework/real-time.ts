@@ -1,61 +1,87 @@
 /** Runs a plan on real processes, in any language. Their timing differs from run to run. */
-import { spawn } from 'node:child_process';
-import { statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { once } from 'node:events';
 import { killTree } from '../../scripts/kill-tree.mjs';
+import { errorMessage } from '../base/errors.ts';
 import { Network } from './network.ts';
+import { startProcess, type Command } from './node-process.ts';
 import type { Plan } from './plan.ts';
 import { Trial, type Outcome } from './trial.ts';
 
-/** `command`: an executable file, or a line for the shell. */
-export async function runInRealTime(command: string, plan: Plan): Promise<Outcome> {
+/** The runner reads the clock at least this often, so a longer gap is its own delay. */
+const tickMs = 20;
+/** When the runner is later than this, the run's clock stops: a node must not time out for it. */
+const lagMaxMs = 100;
+/** A shell's statuses for a command that is not executable, or not found. */
+const notStarted = new Set<unknown>([126, 127]);
+
+/** Rejects if the command cannot be started. */
+export async function runInRealTime(program: Command, plan: Plan): Promise<Outcome> {
   const network = new Network(plan, true);
   const trial = new Trial(network);
+  const processes = plan.nodes.map(node => ({ node, ...startProcess(program) }));
   const startMs = performance.now();
-  const isFile = command.length < 256 && statSync(command, { throwIfNoEntry: false })?.isFile() === true;
+  let behindMs = 0;
+  let startError: string | undefined;
   let wake: (() => void) | undefined;
-  const input = (apply: () => void): void => {
-    if (trial.isOver) return;
-    network.nowMs = performance.now() - startMs;
+
+  function readClock(): void {
+    const nowMs = performance.now() - startMs - behindMs;
+    const latestMs = Math.min(network.nowMs, network.nextMs) + lagMaxMs;
+    behindMs += Math.max(0, nowMs - latestMs);
+    network.nowMs = Math.max(network.nowMs, Math.min(nowMs, latestMs));
+  }
+  const isOver = (): boolean => trial.isOver || startError !== undefined;
+  function input(apply: () => void): void {
+    if (isOver()) return;
+    readClock();
     apply();
     wake?.();
-  };
+  }
 
-  const children = plan.nodes.map(node => {
-    // In a process group of its own, so that whatever it starts ends with it.
-    const child = spawn(isFile ? resolve(command) : command, {
-      shell: !isFile,
-      detached: process.platform !== 'win32',
-    });
-    const crash = (how: string): void =>
-      input(() => {
-        network.fail(node, 'crash', `Crash: ${node} ${how}.`, network.logTail(node, 16));
-      });
+  for (const { node, child, stdin, ...output } of processes) {
+    let hasPrinted = false;
+    output.stdout.once('data', () => (hasPrinted = true));
     for (const stream of ['stdout', 'stderr'] as const)
-      child[stream]
+      output[stream]
         .setEncoding('utf8')
         .on('data', (chunk: string) => input(() => network.print(node, stream, chunk)));
-    child.on('error', ({ message }) => crash(`could not start (${message}). It must be executable`));
-    child.on('close', (status, signal) => crash(`exited with ${signal ?? `status ${String(status)}`}`));
+    const exited = (): void => {
+      const log = network.logTail(node, 16);
+      const how = child.signalCode ?? `status ${String(child.exitCode)}`;
+      if (notStarted.has(child.exitCode) && !hasPrinted) startError = log.at(-1) ?? how;
+      else network.fail(node, 'crash', `Crash: ${node} exited with ${how}.`, log);
+    };
+    Promise.all([child, output.stdout, output.stderr].map(part => once(part, 'close'))).then(
+      () => input(exited),
+      (error: unknown) => input(() => (startError = errorMessage(error))),
+    );
     // A broken pipe shows as an exit, or as missing replies.
-    child.stdin.on('error', () => undefined);
-    network.receivers.set(node, line => child.stdin.write(`${line}\n`));
-    return child;
-  });
-  const stop = (): void => children.forEach(killTree);
+    stdin.on('error', () => undefined);
+    network.receivers.set(node, line => stdin.write(`${line}\n`));
+  }
+  function stop(): void {
+    for (const { child, stdin, stdout, stderr } of processes) {
+      killTree(child);
+      for (const stream of [stdin, stdout, stderr]) stream.destroy();
+    }
+  }
   process.once('exit', stop);
 
-  while (!trial.isOver) {
-    network.nowMs = performance.now() - startMs;
+  while (!isOver()) {
+    readClock();
     if (network.nextMs <= network.nowMs) network.step();
     else {
-      const timer = setTimeout(() => wake?.(), network.nextMs - network.nowMs);
+      const timer = setTimeout(() => wake?.(), Math.min(tickMs, network.nextMs - network.nowMs));
       await new Promise<void>(woken => (wake = woken));
       clearTimeout(timer);
     }
   }
   process.off('exit', stop);
   stop();
+  if (startError !== undefined)
+    throw new Error(
+      `--bin ${program.command} could not start (${startError}). It must exist and be executable.`,
+    );
   const outcome = trial.outcome();
-  return { ...outcome, run: { ...outcome.run, seed: null } };
+  return { ...outcome, behindMs, run: { ...outcome.run, seed: null } };
 }

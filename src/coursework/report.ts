@@ -1,7 +1,8 @@
 /** The result of a check: as data for `--json`, and as text. */
-import type { Note } from '../experiment/node-run.ts';
+import type { NodeRun, Note } from '../experiment/node-run.ts';
 import type { Result } from './check.ts';
 import { isInconclusive } from './failure.ts';
+import type { Options } from './options.ts';
 import type { Outcome } from './trial.ts';
 
 /** Times are reported to the microsecond. */
@@ -13,8 +14,21 @@ export const toJson = (data: unknown): string =>
 const round = (value: number, digits = 1): number => Number(value.toFixed(digits));
 const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`;
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(3)} s`;
-export const formatNote = ({ atMs, node, text }: Note): string =>
-  `${seconds(atMs).padStart(10)}  ${node}  ${text}`;
+const formatNote = ({ atMs, node, text }: Note): string => `${seconds(atMs).padStart(10)}  ${node}  ${text}`;
+
+/** The lines of a run that the `--log-…` flags ask for, in order of time. */
+export function formatLogs({ logs, messages }: NodeRun, prints: Options['prints']): string {
+  const notes = prints.stderr ? [...logs] : [];
+  for (const { from, to, sentMs, dueMs, isLost, body } of messages) {
+    if (prints.sent) notes.push({ atMs: sentMs, node: from, text: `sends to ${to}: ${body}` });
+    if (prints.received && !isLost)
+      notes.push({ atMs: dueMs, node: to, text: `receives from ${from}: ${body}` });
+  }
+  return notes
+    .sort((a, b) => a.atMs - b.atMs)
+    .map(note => `${formatNote(note)}\n`)
+    .join('');
+}
 
 function quantilesOf(values: readonly number[]) {
   if (values.length === 0) return null;
@@ -48,6 +62,7 @@ export function reportOf({ outcomes, run, shrunk }: Result, recording: string | 
     },
     latencyMs: quantilesOf(latenciesMs),
     stableLatencyMs: quantilesOf(outcomes.flatMap(({ staleMs }) => staleMs)),
+    runnerBehindMs: Math.round(outcomes.reduce((sum, { behindMs = 0 }) => sum + behindMs, 0)),
     recording,
   } as const;
 }
@@ -64,10 +79,10 @@ export function formatReport(report: Report): string {
     const partitions = failure.partitions
       .filter(({ fromMs }) => fromMs <= failure.atMs)
       .slice(-2)
-      .map(({ fromMs, untilMs, side }) => ({
+      .map(({ fromMs, untilMs, side, ring }) => ({
         atMs: fromMs,
-        node: side.join(', '),
-        text: `partitioned from the others until ${seconds(untilMs)}`,
+        node: (ring ?? side).join(', '),
+        text: `${ring ? 'form a ring in which each hears only the nearest majority' : 'partitioned from the others'} until ${seconds(untilMs)}`,
       }));
     const notes = [...partitions, ...failure.evidence].sort((a, b) => a.atMs - b.atMs);
     lines.push(failure.text, ...notes.map(formatNote), '');
@@ -91,5 +106,9 @@ export function formatReport(report: Report): string {
   if (recording !== null)
     row('To see it in the Lab', `start peerloom, and open ${recording} at http://localhost:8080/lab#/run`);
   if (!repeatable) lines.push('', 'This run used real time, and cannot be repeated.');
+  if (report.runnerBehindMs > 0)
+    lines.push(
+      `The runner itself fell behind by ${seconds(report.runnerBehindMs)}, so messages were late and the figures are unreliable. Lower --rate or --node-count, or use an idle machine.`,
+    );
   return lines.join('\n').trimEnd();
 }

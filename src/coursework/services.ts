@@ -8,9 +8,6 @@ import { errorCodes, show, type Body } from './protocol.ts';
 
 export type Service = (client: string, request: Body) => Body;
 
-/** How many versions a stale request lags at most. */
-const lagMax = 16;
-
 const error = (code: number, text: string): Body => ({ type: 'error', code, text });
 const unsupported = ({ type }: Body): Body =>
   error(errorCodes.notSupported, `unsupported request type ${show(type)}`);
@@ -28,7 +25,12 @@ function apply(request: Body, value: unknown): { readonly reply: Body; readonly 
   return { reply: error(errorCodes.preconditionFailed, `current value ${show(value)} is not ${show(from)}`) };
 }
 
-function keyValueStore(model: 'linearizable' | 'sequential' | 'eventual', random: SeededRandom): Service {
+/** `lagMax`: how many versions a stale request lags at most. */
+function keyValueStore(
+  model: 'linearizable' | 'sequential' | 'eventual',
+  random: SeededRandom,
+  lagMax: number,
+): Service {
   const writesByKey = new Map<string, readonly { version: number; value: unknown }[]>();
   /** The latest version that each client has seen. A sequential store never shows it an older one. */
   const seen = new Map<string, number>();
@@ -53,12 +55,17 @@ function keyValueStore(model: 'linearizable' | 'sequential' | 'eventual', random
   };
 }
 
-export function createServices(random: SeededRandom): ReadonlyMap<string, Service> {
+export function createServices(random: SeededRandom, isMaelstrom: boolean): ReadonlyMap<string, Service> {
   let timestamp = 0;
+  const eventual = keyValueStore('eventual', random, 16);
   return new Map<string, Service>([
-    ['lin-kv', keyValueStore('linearizable', random)],
-    ['seq-kv', keyValueStore('sequential', random)],
-    ['lww-kv', keyValueStore('eventual', random)],
+    ['lin-kv', keyValueStore('linearizable', random, 1)],
+    ['seq-kv', keyValueStore('sequential', random, isMaelstrom ? 31 : 16)],
+    [
+      'lww-kv',
+      (client, request) =>
+        eventual(client, isMaelstrom ? { ...request, create_if_not_exists: false } : request),
+    ],
     [
       'lin-tso',
       (_, request) => (request.type === 'ts' ? { type: 'ts_ok', ts: timestamp++ } : unsupported(request)),

@@ -2,17 +2,22 @@
 import type { NodeRun, Note } from '../experiment/node-run.ts';
 import { Client } from './client.ts';
 import type { RunFailure } from './failure.ts';
+import { runFinalReads } from './final-reads.ts';
 import type { Network } from './network.ts';
 import { neighboursOf } from './plan.ts';
 import { clip, type Request } from './protocol.ts';
 import { checkAvailability, succeeded } from './workloads/availability.ts';
-import { failureAt, isOk, type Call, type Workload } from './workloads/workload.ts';
+import {
+  failureAt,
+  isOk,
+  type Call,
+  type Exchange,
+  type Perform,
+  type Workload,
+} from './workloads/workload.ts';
 import { workloads } from './workloads/workloads.ts';
 
 const setupTimeoutMs = 10_000;
-/** The attempts at a final request outlast an election. */
-const finalAttempts = 3;
-const finalPauseMs = 3000;
 /** Not 1, so that a constant or the node's own counter in `in_reply_to` cannot be right by accident. */
 const firstMessageId = 101;
 
@@ -23,6 +28,12 @@ export interface Outcome {
   /** Of the operations that succeeded. */
   readonly latenciesMs: readonly number[];
   readonly staleMs: readonly number[];
+  /** In real time: how long the runner was unable to keep up. */
+  readonly behindMs?: number;
+}
+
+function* sendOnce(operation: Request): Exchange {
+  yield operation;
 }
 
 export class Trial {
@@ -30,37 +41,54 @@ export class Trial {
   readonly #workload: Workload;
   readonly #timeoutMs: number;
   readonly #calls: Call[] = [];
+  readonly #exchangeOf: Perform;
   #clientCount = 0;
-  /** Nodes that have served their final request, or used up their attempts. */
-  #finishedCount = 0;
+  /** Set once the final reads are over. */
+  #end: { readonly stuck: Call | undefined } | undefined;
 
   constructor(network: Network) {
     const { plan } = network;
     this.#network = network;
     this.#workload = workloads[plan.workload];
-    this.#timeoutMs = Math.max(5000, 10 * plan.latencyMs);
+    this.#exchangeOf = this.#workload.createClients?.() ?? sendOnce;
+    this.#timeoutMs = Math.max(
+      plan.isMaelstrom && plan.workload === 'lin-kv' ? 1000 : 5000,
+      10 * plan.latencyMs,
+    );
     const topology = (): Request => ({ type: 'topology', topology: neighboursOf(plan) });
+    // In Maelstrom each client sends the topology, so a node can get it more than once.
+    const topologyCount = Math.max(plan.nodes.length, plan.isMaelstrom ? plan.clients : 0);
     this.#setUp(
+      plan.nodes.length,
       node => ({ type: 'init', node_id: node, node_ids: plan.nodes }),
-      () => (plan.workload === 'broadcast' ? this.#setUp(topology, () => this.#load()) : this.#load()),
+      () =>
+        plan.workload === 'broadcast'
+          ? this.#setUp(topologyCount, topology, () => this.#load())
+          : this.#load(),
     );
   }
 
   get isOver(): boolean {
-    if (this.#network.failure !== undefined) return true;
-    return this.#finishedCount === this.#network.plan.nodes.length;
+    return this.#network.failure !== undefined || this.#end !== undefined;
   }
 
-  #newClient(node: string, messageId = firstMessageId): Client {
-    return new Client(this.#network, `c${this.#clientCount++}`, node, messageId);
+  /** Clients of each node in turn. */
+  #newClients(count: number, messageId = firstMessageId): Client[] {
+    const { nodes } = this.#network.plan;
+    return Array.from(
+      { length: count },
+      (_, at) =>
+        new Client(this.#network, `c${this.#clientCount++}`, nodes[at % nodes.length] as string, messageId),
+    );
   }
 
-  /** Goes on with `next` once every node has acknowledged its request. */
-  #setUp(requestFor: (node: string) => Request, next: () => void): void {
+  /** Goes on with `next` once the requests of `count` new clients are acknowledged. */
+  #setUp(count: number, requestFor: (node: string) => Request, next: () => void): void {
     const network = this.#network;
-    let waiting = network.plan.nodes.length;
-    for (const node of network.plan.nodes)
-      this.#newClient(node, 1).call(requestFor(node), setupTimeoutMs, call => {
+    let waiting = count;
+    for (const client of this.#newClients(count, 1))
+      client.call(requestFor(client.node), setupTimeoutMs, call => {
+        const { node } = call;
         if (!isOk(call)) {
           const { type } = call.request;
           const hint = network.unfinished.stdout.get(node)
@@ -73,22 +101,16 @@ export class Trial {
 
   #load(): void {
     const network = this.#network;
-    const { plan, nowMs } = network;
-    const { nodes, durationMs } = plan;
-    network.partitions = plan.partitions.map(({ fromMs, untilMs, side }) => ({
-      fromMs: nowMs + fromMs,
-      untilMs: nowMs + Math.min(untilMs, durationMs),
-      side,
-    }));
-    const clients = Array.from({ length: plan.clients }, (_, at) =>
-      this.#newClient(nodes[at % nodes.length] as string),
-    );
+    const { plan } = network;
+    const { durationMs } = plan;
+    network.schedulePartitions();
+    const clients = this.#newClients(plan.clients);
     for (const { atMs, client, body } of plan.requests)
       network.schedule(atMs, () => {
         // The next idle client stands in for a busy one. If all are busy, the request is not made.
         const idle =
           clients.find(({ isBusy }, at) => at >= client && !isBusy) ?? clients.find(({ isBusy }) => !isBusy);
-        idle?.call(body, this.#timeoutMs, call => this.#calls.push(call));
+        if (idle !== undefined) this.#perform(idle, body, false);
       });
     const recover = (): void => {
       // Final reads must come after every acknowledgement.
@@ -96,19 +118,38 @@ export class Trial {
         network.schedule(100, recover);
         return;
       }
-      network.schedule(this.#workload.isLocal === true ? 0 : plan.recoveryMs, () => {
-        for (const node of nodes) this.#askFinally(this.#newClient(node), finalAttempts);
-      });
+      network.schedule(this.#workload.isLocal === true ? 0 : plan.recoveryMs, () => this.#readFinally());
     };
     network.schedule(durationMs, recover);
   }
 
-  #askFinally(client: Client, attempts: number): void {
-    client.call(this.#workload.finalRequest, this.#timeoutMs, call => {
-      this.#calls.push({ ...call, isFinal: true });
-      if (attempts === 1 || succeeded(this.#workload, call)) this.#finishedCount++;
-      else this.#network.schedule(finalPauseMs, () => this.#askFinally(client, attempts - 1));
-    });
+  /** Calls `done` with the operation's last call, if that failed. */
+  #perform(client: Client, operation: Request, isFinal: boolean, done?: (failed?: Call) => void): void {
+    const exchange = this.#exchangeOf(operation, client.id);
+    const resume = (last?: Call): void => {
+      const next = last === undefined ? exchange.next() : exchange.next(last);
+      if (next.done === true) done?.(last && !succeeded(this.#workload, last) ? last : undefined);
+      else
+        client.call(next.value, this.#timeoutMs, call => {
+          this.#calls.push({ ...call, isFinal });
+          resume(call);
+        });
+    };
+    resume();
+  }
+
+  #readFinally(): void {
+    const { nodes, partitions } = this.#network.plan;
+    runFinalReads(
+      this.#network,
+      {
+        clients: this.#newClients(nodes.length),
+        operations: this.#workload.finalOperations(this.#calls, partitions.length > 0),
+        mayRefuse: this.#workload.mayRefuse === true,
+        perform: (client, operation, done) => this.#perform(client, operation, true, done),
+      },
+      stuck => (this.#end = { stuck }),
+    );
   }
 
   /** Adds the first messages that a partition dropped between a failure's causes and its effect. */
@@ -132,7 +173,9 @@ export class Trial {
     const workload = this.#workload;
     const calls = this.#calls;
     const failure =
-      this.#network.failure ?? workload.check(calls) ?? checkAvailability(workload, calls, plan.availability);
+      this.#network.failure ??
+      workload.check(calls, plan) ??
+      checkAvailability(workload, calls, this.#end?.stuck, plan);
     return {
       run: {
         format: 'peerloom-run',

@@ -33,6 +33,8 @@ export interface Partition {
   readonly fromMs: number;
   readonly untilMs: number;
   readonly side: readonly string[];
+  /** With an empty `side`: all nodes in a circle, where each hears only the majority around it. */
+  readonly ring?: readonly string[];
 }
 
 /** What went wrong, and where and when it showed. */
@@ -110,7 +112,15 @@ export function decodeRun(json: string): DecodedRun {
     services: isNodes,
     endsMs: isTime,
     failure: failure => failure === null || isFailure(failure),
-    partitions: listOf(objectOf({ fromMs: isTime, untilMs: isTime, side: isNodes }), runPartitionsMax),
+    partitions: listOf(
+      objectOf({
+        fromMs: isTime,
+        untilMs: isTime,
+        side: isNodes,
+        ring: ring => ring === undefined || isNodes(ring),
+      }),
+      runPartitionsMax,
+    ),
     messages: listOf(objectOf(message), eventsMax),
     logs: listOf(objectOf(note), eventsMax),
     isTruncated: isBoolean,

@@ -10,6 +10,7 @@ import {
   receiptEveryBytes,
   receiptEveryMs,
   Receipts,
+  relayedReceiptBytesMin,
 } from './receipts.ts';
 
 test('[NET113] a receipt says its total, and is no frame of a message', () => {
@@ -70,4 +71,13 @@ test('[NET113] told at most every so often while little comes, at once after muc
   expect(receipts.due(receiptEveryMs)).toBeUndefined();
   expect(receipts.due(receiptEveryMs, true)).toBe(21 + receiptEveryBytes);
   expect(receipts.due(receiptEveryMs, true)).toBeUndefined();
+});
+
+test('on a relayed link, keys share the receipt of the next tick, and a transfer does not wait for it', () => {
+  const receipts = new Receipts(relayedReceiptBytesMin);
+  receipts.came(300);
+  expect(receipts.due(100)).toBeUndefined();
+  expect(receipts.due(250, true)).toBe(300);
+  receipts.came(16_384);
+  expect(receipts.due(300)).toBe(16_684);
 });

@@ -22,6 +22,12 @@ export const receiptEveryMs = 25;
  */
 export const receiptEveryBytes = channelBufferedBytesMin;
 
+/**
+ * A relay charges 256 bytes for a receipt, so one for each key would be a quarter of a class's traffic.
+ * There, fewer bytes than this wait for the next tick.
+ */
+export const relayedReceiptBytesMin = 4096;
+
 export function isReceipt(frame: Uint8Array): boolean {
   return frame[0] === receiptHeader;
 }
@@ -44,6 +50,12 @@ export class Receipts {
   #totalBytes = 0;
   #toldBytes = 0;
   #toldMs = -Infinity;
+  readonly #bytesMin: number;
+
+  /** Less than `bytesMin` is receipted only at rest. */
+  constructor(bytesMin = 1) {
+    this.#bytesMin = bytesMin;
+  }
 
   /** `bytes` came. */
   came(bytes: number): void {
@@ -56,7 +68,7 @@ export class Receipts {
    */
   due(nowMs: number, resting = false): number | undefined {
     const untold = this.#totalBytes - this.#toldBytes;
-    if (untold === 0) return undefined;
+    if (untold < (resting ? 1 : this.#bytesMin)) return undefined;
     if (!resting && untold < receiptEveryBytes && nowMs - this.#toldMs < receiptEveryMs) return undefined;
     this.#toldBytes = this.#totalBytes;
     this.#toldMs = nowMs;

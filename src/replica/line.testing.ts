@@ -19,6 +19,7 @@ import { ReplicaDriver, fillIn, type Shown } from './replica-driver.ts';
 import { Replica } from './replica.ts';
 
 const keys = spaceKeysOf(nobleCrypto, new Uint8Array(32).fill(7));
+export const { spaceId } = keys;
 export const page = firstPageIdOf(nobleCrypto, keys.spaceId);
 const linkId = 'line';
 /** Longer than anything that a test waits for here. */
@@ -37,15 +38,15 @@ export class End {
   readonly driver: ReplicaDriver;
   onShown: ((effect: Shown) => void) | undefined;
 
-  constructor(line: Medium, number: number) {
+  constructor(line: Medium, number: number, incarnation = 0) {
     const deviceKey = nobleCrypto.sha256(utf8(`device ${String(number)}`));
     const sealingKey = sealingKeyOf(nobleCrypto.sha256(utf8(`sealing ${String(number)}`)));
     const clock = { monotonicMs: () => line.nowMs, wallMs: () => epochMs + line.nowMs };
     this.replica = new Replica(
       {
         keys,
-        replicaId: replicaIdOf(nobleCrypto, deviceKey, keys.spaceId, 0, 0),
-        incarnation: 0,
+        replicaId: replicaIdOf(nobleCrypto, deviceKey, keys.spaceId, 0, incarnation),
+        incarnation,
         slot: 0,
         device: { deviceKey, sealingKey },
         crypto: nobleCrypto,

@@ -10,10 +10,11 @@ import type { SyncMessage } from '../sync/messages.ts';
 import { graftAfterMs, nameAfterMs, Broadcast } from './peers/broadcast.ts';
 
 export const idOf = (n: number) => n.toString(16).padStart(32, '0') as ReplicaId;
-export const batchOf = (n: number) =>
+export const batchOf = (n: number, author = 0) =>
   ({
+    replicaId: idOf(author),
     id: n.toString(16).padStart(8, '0').repeat(8) as BatchId,
-    bytes: Uint8Array.of(n & 255, n >> 8),
+    bytes: Uint8Array.of(n & 255, n >> 8, author),
   }) as Batch;
 
 /** Members in a ring with some chords. */
@@ -38,6 +39,8 @@ export class Ring {
         nowMs: () => this.nowMs,
         isCrowd: () => true,
         neighbours: () => Array.from(this.nodes[self]?.links ?? [], idOf),
+        hasTrees: () => true,
+        roundTripMsTo: () => undefined,
         send: (peer, message) => {
           this.#send(self, Number.parseInt(peer, 16), message);
         },
@@ -52,22 +55,22 @@ export class Ring {
   link(a: number, b: number): void {
     this.nodes[a]?.links.add(b);
     this.nodes[b]?.links.add(a);
-    this.nodes[a]?.broadcast.neighbourUp(idOf(b));
-    this.nodes[b]?.broadcast.neighbourUp(idOf(a));
+    this.nodes[a]?.broadcast.resetNeighbour(idOf(b));
+    this.nodes[b]?.broadcast.resetNeighbour(idOf(a));
   }
   kill(a: number): void {
     for (const b of this.nodes[a]?.links ?? []) {
       this.nodes[b]?.links.delete(a);
-      this.nodes[b]?.broadcast.neighbourDown(idOf(a));
+      this.nodes[b]?.broadcast.resetNeighbour(idOf(a));
     }
     this.nodes[a]?.links.clear();
   }
 
   write(from: number, n: number): void {
     const node = this.nodes[from];
-    const batch = batchOf(n);
+    const batch = batchOf(n, from);
     node?.has.add(batch.id);
-    for (const peer of node?.broadcast.eager() ?? [])
+    for (const peer of node?.broadcast.eager(idOf(from)) ?? [])
       this.#send(from, Number.parseInt(peer, 16), { type: 'push', batch: batch.bytes });
     node?.broadcast.pushedOwn(batch);
   }
@@ -109,24 +112,45 @@ export class Ring {
     if (node === undefined) return;
     const { broadcast, has } = node;
     if (message.type === 'push') {
-      const batch = batchOf((message.batch[0] ?? 0) + 256 * (message.batch[1] ?? 0));
+      const batch = batchOf((message.batch[0] ?? 0) + 256 * (message.batch[1] ?? 0), message.batch[2]);
       const isNews = !has.has(batch.id);
-      broadcast.came(from, batch.id, isNews);
+      broadcast.came(from, batch, isNews);
       has.add(batch.id);
       if (isNews) broadcast.admitted(batch, from);
     } else if (message.type === 'have') broadcast.named(from, message.keys);
     else if (message.type === 'graft') broadcast.grafted(from, message.keys);
-    else if (message.type === 'prune') broadcast.pruned(from);
+    else if (message.type === 'prune') broadcast.pruned(from, message.author);
   }
 }
 
 /** The first rule that is broken, and the seed that broke it; undefined if none is. */
 export function hunt(seeds: number): string | undefined {
   for (let seed = 1; seed <= seeds; seed++) {
-    const broken = breaks(new Ring(40, seed), new SeededRandom(`torn ${String(seed)}`));
+    const broken =
+      breaks(new Ring(40, seed), new SeededRandom(`torn ${String(seed)}`)) ??
+      breaksWithTypists(new Ring(20, seed));
     if (broken !== undefined) return `${broken}, seed ${String(seed)}`;
   }
   return undefined;
+}
+
+/** Six write at the same instant, again and again. Nobody may need a repair, nor get a batch twice. */
+export function breaksWithTypists(ring: Ring): string | undefined {
+  const authors = [0, 3, 6, 9, 12, 15];
+  // The first batches cross every link, except back to where they came from.
+  const floodPushes = ring.nodes.reduce((sum, { links }) => sum + links.size - 1, 1);
+  ring.loses = 'graft';
+  for (let round = 1; round <= 3; round++) {
+    ring.pushes = 0;
+    for (const author of authors) ring.write(author, 100 * round + author);
+    ring.run(300);
+    if (ring.pushes > authors.length * floodPushes) return 'SYNC70: it went back to its sender';
+    if (authors.some(author => ring.holders(100 * round + author) < ring.nodes.length))
+      return 'SYNC70: typists have cut a tree';
+  }
+  return ring.pushes === authors.length * (ring.nodes.length - 1)
+    ? undefined
+    : 'SYNC70: it came more than once';
 }
 
 function breaks(ring: Ring, random: SeededRandom): string | undefined {
@@ -150,6 +174,7 @@ function breaks(ring: Ring, random: SeededRandom): string | undefined {
   const left = ring.reachedFrom(0);
   for (let k = 0; k < 2; k++)
     if (spread(healedMs) < left) return 'SYNC71: a torn tree has not grown together';
+  ring.loses = 'graft';
   if (spread(2000) < left) return 'SYNC71: what was asked for is no branch of the tree';
   return ring.pushes < left ? undefined : 'SYNC70: it came more than once after a tear';
 }

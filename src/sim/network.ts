@@ -46,6 +46,8 @@ interface Channel {
 export class Network {
   /** Bytes of the frames that arrived. */
   arrivedBytes = 0;
+  /** For measurements: sees the frames that one node sends to another. */
+  onTransmit: ((from: number, to: number, lane: Lane, frames: readonly Uint8Array[]) => void) | undefined;
   readonly #schedule: Schedule;
   readonly #ways = new Map<number, Way>();
   readonly #room = new Map<LinkId, Session>();
@@ -187,6 +189,7 @@ export class Network {
   transmit(channel: Channel, side: Side, lane: Lane, frames: readonly Uint8Array[]): void {
     const [from, to] = [channel.ends[side], channel.ends[(1 - side) as Side]];
     const way = this.way(from.node, to.node);
+    this.onTransmit?.(from.node, to.node, lane, frames);
     let atMs = this.#schedule.nowMs + way.latencyMs;
     if (lane === 'data') atMs = channel.dataArrivesMs[side] = Math.max(atMs, channel.dataArrivesMs[side]);
     const arrive = () => {

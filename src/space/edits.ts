@@ -45,6 +45,7 @@ type Follower = (changed: Changed) => Iterable<Subscriber>;
 /** @internal */
 export class Edits {
   readonly documents: SpaceDocuments;
+  readonly catalogueId: DocumentId;
   readonly #subscribers = new Map<Subscriber, (documentId: DocumentId) => boolean>();
   readonly #followers = new Map<DocumentId, Follower[]>();
   readonly #due = new Set<Subscriber>();
@@ -54,7 +55,8 @@ export class Edits {
   #confinedTo: DocumentId | undefined;
   #isClosed = false;
 
-  constructor(documents: SpaceDocuments) {
+  constructor(documents: SpaceDocuments, catalogueId: DocumentId) {
+    this.catalogueId = catalogueId;
     this.documents = documents;
     documents.subscribe((documentId, changed) => {
       if (this.#depth === 0 && this.#due.size === 0) queueMicrotask(() => this.#deliver());

@@ -16,6 +16,7 @@ export type {
   LockSigner as Signed,
 } from './locks/locks.ts';
 export type { Mailbox, MailboxFailure, MailboxStatus } from './mailbox/mailbox.ts';
+export type { SpaceOptions } from './options.ts';
 export { ReadOnly } from './read-only.ts';
 export { OpenFailure } from './open-failure.ts';
 export type { OpenFailureReason } from './open-failure.ts';

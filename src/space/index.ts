@@ -3,12 +3,21 @@
  * imports the defining modules.
  */
 import { invitationOf } from './link.ts';
-import { checkOptions, type SpaceOptions } from './options.ts';
+import { checkOptions, type DeclaredOptions, type SpaceOptions } from './options.ts';
 import { Space } from './space.ts';
+import { openInstance } from './tab/instances.ts';
 import { openInPage } from './tab/open-in-page.ts';
 
 export * from './exports.ts';
-export type { SpaceOptions as OpenOptions };
+export type OpenOptions = DeclaredOptions<BrowserOptions>;
+
+interface BrowserOptions extends SpaceOptions {
+  /**
+   * Any name. The space that this page last opened under it is closed first, so that a hot reload leaves no
+   * ghost peer. To have one space open twice, use two names.
+   */
+  readonly instance?: string | undefined;
+}
 
 /**
  * Opens the space of `options.link`, or creates one, and stores its copy in IndexedDB. It resolves
@@ -30,10 +39,13 @@ export type { SpaceOptions as OpenOptions };
  * await again.close();
  * ```
  */
-export async function openSpace(options: SpaceOptions = {}): Promise<Space> {
-  const { link, signaling = [], signal } = options;
+export async function openSpace(given: BrowserOptions = {}): Promise<Space> {
+  const options = { ...given };
+  const { link, signaling = [], instance, signal } = options;
   signal?.throwIfAborted();
   checkOptions(options);
   const invitation = link === undefined ? undefined : invitationOf(link);
-  return Space.open(runtime => openInPage(invitation, signaling, runtime), { ...options });
+  return openInstance(instance, () =>
+    Space.open(runtime => openInPage(invitation, signaling, runtime), options),
+  );
 }

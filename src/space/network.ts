@@ -30,6 +30,8 @@ export function membersOf({ replica }: ReplicaDriver): SpaceMember[] {
 
 /** Switches last until the space is closed. Nothing is lost: what waits is exchanged when they are on again. */
 export class Network {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'Network';
   readonly #runtime: SpaceRuntime;
   readonly #cut = new Set<ReplicaId>();
   /** Each member's last link. One that comes back has a new link, which must be cut again. */

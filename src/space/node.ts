@@ -3,13 +3,15 @@
  * with docs/library.md.
  */
 import { invitationOf } from './link.ts';
-import { checkOptions, type SpaceOptions } from './options.ts';
+import { checkOptions, type DeclaredOptions, type SpaceOptions } from './options.ts';
 import { openInFolder } from './process/open-in-folder.ts';
 import { Space } from './space.ts';
 
 export * from './exports.ts';
 
-export interface OpenOptions extends SpaceOptions {
+export type OpenOptions = DeclaredOptions<NodeOptions>;
+
+interface NodeOptions extends SpaceOptions {
   /**
    * Holds the device's key and its copies of spaces; created if missing. Only one process at a time
    * can have a space open in it.
@@ -37,7 +39,7 @@ export interface OpenOptions extends SpaceOptions {
  * await space.close();
  * ```
  */
-export async function openSpace(given: OpenOptions): Promise<Space> {
+export async function openSpace(given: NodeOptions): Promise<Space> {
   const options = { ...given };
   const { folder, link, moved, signaling = [], signal } = options;
   signal?.throwIfAborted();

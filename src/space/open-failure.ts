@@ -6,7 +6,7 @@
 /**
  * `link`: the link is invalid. `newer-link`: it comes from a later version. `busy`: the folder is
  * open in another process, or the space in too many tabs. `disk`: the disk refuses, and `cause`
- * says why. `unsupported`: the browser lacks what `cause` names.
+ * says why. `unsupported`: the page is not served over https, or the browser lacks what `cause` names.
  */
 export type OpenFailureReason = 'link' | 'newer-link' | 'busy' | 'disk' | 'unsupported';
 
@@ -21,8 +21,8 @@ const words: Readonly<Record<OpenFailureReason, string>> = {
 export class OpenFailure extends Error {
   override readonly name = 'OpenFailure';
   readonly reason: OpenFailureReason;
-  constructor(reason: OpenFailureReason, cause?: unknown) {
-    super(`the space cannot be opened: ${words[reason]}`, { cause });
+  constructor(reason: OpenFailureReason, cause?: unknown, explanation: string = words[reason]) {
+    super(`the space cannot be opened: ${explanation}`, { cause });
     this.reason = reason;
   }
 }

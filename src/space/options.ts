@@ -4,29 +4,36 @@ export interface SpaceOptions {
   /**
    * The space's link, as `space.link` or the app's Share gives it. Without one, a new space begins.
    */
-  readonly link?: string;
+  readonly link?: string | undefined;
   /**
    * Addresses of signaling servers, such as `wss://loom.example.org/signal`. Without any, the space
    * connects to nobody. `serversOf(link)` returns those that a link names.
    */
-  readonly signaling?: readonly string[];
+  readonly signaling?: readonly string[] | undefined;
   /** The address of your own app, at which `space.link` then points. */
-  readonly appUrl?: string;
+  readonly appUrl?: string | undefined;
   /** Joins the space's Raft group, so that `space.store` can be used. */
-  readonly store?: boolean;
+  readonly store?: boolean | undefined;
   /**
    * Uses a mailbox on one of those servers. `true` switches it on unless a member has switched it off;
    * `'if-on'` leaves that to the members.
    */
-  readonly mailbox?: boolean | 'if-on';
+  readonly mailbox?: boolean | 'if-on' | undefined;
   /**
    * Follows a key change or a restored disk in place, instead of setting `status.mustReopen`. Values such
    * as maps are other objects afterwards, so ask their document for them each time.
    */
-  readonly autoReopen?: boolean;
+  readonly autoReopen?: boolean | undefined;
   /** Aborts the opening; `close` ends the space. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
+
+/** `Options` as a program's own variables have them. `openSpace` itself takes the exact type. */
+export type DeclaredOptions<Options> = Omit<Options, 'mailbox'> & {
+  /** `true`, `false` or `'if-on'`. It is untyped here, since some programs read it as a boolean. */
+  // oxlint-disable-next-line typescript/no-explicit-any
+  readonly mailbox?: any;
+};
 
 const isUrl = (value: unknown, scheme: RegExp): boolean =>
   typeof value === 'string' && URL.canParse(value) && scheme.test(new URL(value).protocol);

@@ -33,6 +33,8 @@ export const someone = (): Profile => ({
 
 /** Who is in the space now, and what this tab or process shows of itself. */
 export class Presence {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'Presence';
   readonly #runtime: SpaceRuntime;
   readonly #onName: (name: string) => void;
   readonly #readers = new Set<() => void>();

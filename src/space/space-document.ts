@@ -35,6 +35,8 @@ export interface ChangeEvent {
  * this device's log it is another object.
  */
 export class SpaceDocument<Shape = unknown> {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'SpaceDocument';
   readonly name: string;
   readonly #edits: Edits;
   readonly #values: ValuesSession;

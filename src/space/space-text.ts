@@ -1,6 +1,8 @@
 import type { DocumentId } from '../base/ids.ts';
 import type { TextSession } from './documents.ts';
 import type { Edits } from './edits.ts';
+import { openConflicts } from './pages/conflicts.ts';
+import { withStoredVersions } from './pages/shown-markdown.ts';
 import { clearMoves } from './tables/labels.ts';
 import { ordered, tableOrders } from './tables/order.ts';
 import { diffText } from './text-diff.ts';
@@ -11,6 +13,8 @@ import { diffText } from './text-diff.ts';
  * it during a `transact` is not part of that transaction.
  */
 export class SpaceText {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'SpaceText';
   /**
    * Used by our bindings for editors.
    * @internal
@@ -48,20 +52,35 @@ export class SpaceText {
   }
   /**
    * Makes the text say `text`, and edits only the lines and words that differ. So what others do in
-   * the rest meanwhile stays.
+   * the rest meanwhile stays. A competing value that is unchanged from `toMarkdown()` stays as it is.
    */
   set(text: string): void {
     checkText(text);
     const stored = this.toString();
     const drawn = ordered(stored, tableOrders(this.session.crdt()));
-    const changes = diffText(stored, text);
+    const wanted = this.#withStoredVersions(text, drawn);
+    const changes = diffText(stored, wanted);
     // An export has its tables in their drawn order. Written back, they must not be rearranged again.
-    const isExport = drawn !== stored && sizeOf(diffText(drawn, text)) < sizeOf(changes);
+    const isExport = drawn !== stored && sizeOf(diffText(drawn, wanted)) < sizeOf(changes);
     this.edits.run(() => {
       if (isExport) this.session.transact(clearMoves);
       this.session.write(changes);
     });
   }
+  /** An export spells out every competing version. Written back, they would be drawn a second time. */
+  #withStoredVersions(text: string, drawn: string): string {
+    if (!text.includes(' /')) return text;
+    const { documents, catalogueId } = this.edits;
+    const conflicts = openConflicts(
+      { catalogue: documents.valuesOf(catalogueId), pageOf: () => this.session },
+      this.session.documentId,
+    );
+    const reduced = withStoredVersions(this.session.crdt(), conflicts, text);
+    return reduced !== text && sizeOf(diffText(drawn, reduced)) < sizeOf(diffText(drawn, text))
+      ? reduced
+      : text;
+  }
+
   #write(from: number, to: number, insert: string): void {
     checkText(insert);
     const { length } = this;

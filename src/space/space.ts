@@ -2,7 +2,7 @@
  * An open space, as programs use it. It is the same in a browser and in Node; only the platform
  * under its runtime differs.
  */
-import { firstPageIdOf, type DocumentId } from '../base/ids.ts';
+import { firstPageIdOf, catalogueIdOf, type DocumentId } from '../base/ids.ts';
 import { documentEngine } from '../replica/documents/document-engine.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { afterRead, missingFrom, newSession } from '../sync/session-token.ts';
@@ -52,6 +52,8 @@ const statusSoonMs = 60;
  * returns it.
  */
 export class Space {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'Space';
   /** Who is here, with their names, colours and transient states. */
   readonly presence: Presence;
   /** Transient messages to one peer or all. */
@@ -90,7 +92,7 @@ export class Space {
     this.#options = options;
     this.#names = names;
     this.#synced = new Synced(driver, locks, names.countByLog);
-    this.#edits = new Edits(documents);
+    this.#edits = new Edits(documents, catalogueIdOf(nobleCrypto, spaceId));
     this.page = new SpaceText(this.#edits, firstPageIdOf(nobleCrypto, spaceId));
     this.#files = useFiles(runtime);
     this.transient = new Transient({ driver, mesh: platform.network.mesh, overlay: overlayOf(driver) });

@@ -12,7 +12,7 @@ import { Space } from './space.ts';
 
 export interface TestSpaceOptions {
   /** By default, the link of the first space that was opened on this network. */
-  readonly link?: string;
+  readonly link?: string | undefined;
   /** Joins the space's Raft group, so that `space.store` can be used. */
   readonly store?: boolean;
   /** Follows a key change in place, instead of setting `status.mustReopen`. */
@@ -40,6 +40,8 @@ export interface TestSpaceOptions {
  * ```
  */
 export class TestNetwork {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'TestNetwork';
   readonly #network = new MemoryNetwork(setImmediate);
   readonly #spaces: Space[] = [];
   readonly #devices = new Map<string, number>();

@@ -89,6 +89,7 @@ describe('released bytes', () => {
     [{ type: 'have', keys: [a, c] }, `0b02${a}${c}`],
     [{ type: 'graft', keys: [c] }, `0c01${c}`],
     [{ type: 'prune' }, '0d'],
+    [{ type: 'prune', author: 'ab'.repeat(16) as ReplicaId }, `0d${'ab'.repeat(16)}`],
     [{ type: 'ahead', byMs: 300 }, '0eac02'],
     [{ type: 'batches', batches: [Uint8Array.of(1, 2, 3), new Uint8Array()] }, '05020301020300'],
     [{ type: 'end', more: true }, '0601'],

@@ -97,10 +97,13 @@ export type SyncMessage =
    * ids, ascending.
    */
   | { readonly type: 'have'; readonly keys: readonly Short[] }
-  /** Push these to me, and everything that follows. */
+  /** Push these to me, and everything that follows from their authors. */
   | { readonly type: 'graft'; readonly keys: readonly Short[] }
-  /** Others push me the same batches: from now on only name them. */
-  | { readonly type: 'prune' }
+  /**
+   * Others push me this author's batches: from now on only name them. Versions up to 1.1 have one
+   * tree for all authors, and neither send nor read `author`.
+   */
+  | { readonly type: 'prune'; readonly author?: ReplicaId }
   /** Ends the answer to one request. `more`: the budget is used up, so ask again. */
   | { readonly type: 'end'; readonly more: boolean }
   /**
@@ -197,6 +200,7 @@ export function encodeSyncMessage(message: SyncMessage): Uint8Array<ArrayBuffer>
       writer.varBytes(message.batch);
       break;
     case 'prune':
+      if (message.author !== undefined) writer.id(message.author);
       break;
     case 'notices':
       for (const notice of message.notices) writeNotice(writer, notice);
@@ -276,7 +280,9 @@ function readMessage(reader: Reader): SyncMessage {
     case codes.graft:
       return { type: 'graft', keys: readKeys(reader, recentBatchesMax) };
     case codes.prune:
-      return { type: 'prune' };
+      return reader.left === 0
+        ? { type: 'prune' }
+        : { type: 'prune', author: reader.id(idBytes) as ReplicaId };
     case codes.notices: {
       const notices = [readNotice(reader)];
       while (reader.left > 0) notices.push(readNotice(reader));

@@ -5,6 +5,7 @@ import { soon } from '../space/spaces.testing.ts';
 import { TestNetwork, type TestSpaceOptions } from '../space/testing.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { openWorkspace } from './index.ts';
+import { cardValues } from './model/card-values.ts';
 import { readReview } from './model/review.ts';
 
 let network: TestNetwork;
@@ -251,3 +252,23 @@ test('an item is found by the title that it was added with, however accents and 
   poll.vote('Lunch');
   expect(poll.toJSON().answers[0]?.count).toBe(1);
 });
+
+test.each(cardValues)(
+  'a program sets, reads, exports and clears $key of a card',
+  async ({ key, type, label, columnNames }) => {
+    const [workspace] = await open('Ana');
+    const board = workspace.create('board', 'Jobs', { columns: ['Open'] });
+    const [set, cleared] = type === 'day' ? ['2038-04-03', null] : [true, false];
+    const id = board.addCard('Open', { title: 'Paint', [key]: set });
+    const read = () => board.toJSON().columns[0]?.cards[0]?.[key];
+    expect(read()).toBe(set);
+    expect(board.toCSV()).toContain(label);
+    // So that our own CSV comes back in.
+    expect(label).toMatch(columnNames);
+    for (const value of [cleared, set]) {
+      board.updateCard(id, { [key]: value });
+      expect(read()).toBe(value);
+    }
+    expect(() => board.updateCard(id, { [key]: 'soon' })).toThrow(`${key} must be`);
+  },
+);

@@ -43,6 +43,8 @@ export interface CreateOptions {
 }
 
 export class Workspace {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'Workspace';
   readonly #context: WorkspaceContext;
   readonly #handles = new Map<string, DocumentHandles[DocumentKind]>();
   readonly #list = stable(() => this.#read());

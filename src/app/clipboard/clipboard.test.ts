@@ -6,6 +6,7 @@ import '../../ui/tokens.css';
 import { openEditor } from '../editor/editor.ts';
 import { shownPictures } from '../editor/preview/images.ts';
 import { ImageShelf, preview } from '../editor/preview/preview.ts';
+import { markdownType } from '../editor/transfer/copy.ts';
 import { imageIdOf } from '../images/image-shelf.ts';
 import { eventually } from '../testing/eventually.ts';
 import { PlainPage } from '../testing/plain-page.ts';
@@ -163,13 +164,13 @@ describe('formatted text', () => {
       'text/html': '<div><span># Title</span></div><div>* a_b</div>',
       'text/plain': '# Title\n* a_b',
     });
-    expect(markdown.page.text()).toBe('# Title\n* a_b');
+    expect(markdown.page.text()).toBe('\\# Title\n\\* a_b');
     const docs = open();
     paste(docs.view, {
       'text/html': '<b style="font-weight:normal"><p><span style="font-weight:400"># Title</span></p></b>',
       'text/plain': '# Title',
     });
-    await docs.becomes('# Title');
+    await docs.becomes('\\# Title');
   });
 
   test('that nothing is left of still brings its words', async () => {
@@ -329,7 +330,7 @@ describe('copying', () => {
   test('puts formatted text beside the exact Markdown, which pasting here brings back', () => {
     const { view } = open(`[[${text}]]`);
     const copied = copy(view);
-    expect(copied['text/plain']).toBe(text);
+    expect(copied['text/plain']).toContain('Plan\n\nPresent: Ana\n\n☑ hall\n  • key');
     const html = new DOMParser().parseFromString(copied['text/html']!, 'text/html');
     expect(html.querySelector('h1')?.textContent).toBe('Plan');
     expect(html.querySelector('strong')?.textContent).toBe('Present:');
@@ -337,6 +338,12 @@ describe('copying', () => {
     const other = open();
     paste(other.view, copied);
     expect(other.page.text()).toBe(text);
+    const phone = open();
+    paste(phone.view, { 'text/plain': copied['text/plain']!, 'text/html': copied['text/html']! });
+    expect(phone.page.text()).toBe(text);
+    const fromOlderTab = open();
+    paste(fromOlderTab.view, { 'text/plain': text, 'text/html': '<div data-peerloom="markdown"></div>' });
+    expect(fromOlderTab.page.text()).toBe(text);
   });
 
   test('takes pictures along into another space, under the same name', async () => {
@@ -356,15 +363,15 @@ describe('copying', () => {
 
   test('plain words, and code, are plain', () => {
     const { view } = open('[[just words]]');
-    expect(copy(view)).toEqual({ 'text/plain': 'just words' });
+    expect(copy(view)).toEqual({ 'text/plain': 'just words', [markdownType]: 'just words' });
     const code = open('```\n[[# a *b*\n- c]]\n```');
-    expect(copy(code.view)).toEqual({ 'text/plain': '# a *b*\n- c' });
+    expect(copy(code.view)).toEqual({ 'text/plain': '# a *b*\n- c', [markdownType]: '\\# a \\*b\\*\n\\- c' });
   });
 
   test('cutting does the same', () => {
     const { page, view } = open('a [[**b**]]');
     const data = copy(view, 'cut');
-    expect(data['text/plain']).toBe('**b**');
+    expect(data).toMatchObject({ 'text/plain': 'b', [markdownType]: '**b**' });
     expect(page.text()).toBe('a ');
   });
 });

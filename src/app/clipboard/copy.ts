@@ -1,24 +1,24 @@
 /**
- * Puts formatted text beside the Markdown that is copied, so that a mail shows headings and not
- * their marks. A browser takes both only within the copy event.
+ * Puts formatted text beside the text that is copied, so that a mail shows headings and
+ * lists. A browser takes both only within the copy event.
  */
 import type { Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView } from '@codemirror/view';
 import { fragmentOf } from '../page/as-html.ts';
 import type { ImageShelf } from '../images/image-shelf.ts';
-import { ownMark } from '../editor/own-copy.ts';
+import { encodeMarkdown, markdownAttribute, markdownType } from '../editor/transfer/copy.ts';
 import { pictureTaker } from './pictures.ts';
-import { isInCode } from './surroundings.ts';
+import { isInCode } from '../editor/transfer/surroundings.ts';
 
 /** Longer texts are handed on as files. */
 const unitsMax = 400_000;
 
 /** Undefined: nothing in it is more than its words. */
-function htmlOf(text: string, shelf: ImageShelf): string | undefined {
+function htmlOf(text: string, shown: string, shelf: ImageShelf): string | undefined {
   const fragment = fragmentOf(text, shelf);
-  if (fragment.querySelector(':not(p, br)') === null) return undefined;
+  if (text === shown && fragment.querySelector(':not(p, br)') === null) return undefined;
   const box = document.createElement('div');
-  box.setAttribute(ownMark, 'markdown');
+  box.setAttribute(markdownAttribute, encodeMarkdown(text));
   const [only, ...others] = fragment.children;
   // A part of a sentence goes into a sentence.
   box.append(...(only?.localName === 'p' && others.length === 0 ? only.childNodes : [fragment]));
@@ -31,7 +31,7 @@ class Copies {
 
   constructor(view: EditorView) {
     this.#view = view;
-    // Above the text: by then CodeMirror has put the Markdown there.
+    // Above the text: by then the editor has put the Markdown there.
     for (const type of ['copy', 'cut'] as const)
       view.dom.addEventListener(type, event => this.#copied(event), { signal: this.#ended.signal });
   }
@@ -41,11 +41,11 @@ class Copies {
 
   #copied({ clipboardData, defaultPrevented }: ClipboardEvent): void {
     const { state } = this.#view;
-    const text = clipboardData?.getData('text/plain') ?? '';
+    const text = clipboardData?.getData(markdownType) ?? '';
     const shelf = state.facet(pictureTaker)?.shelf;
     if (clipboardData === null || !defaultPrevented || shelf === undefined) return;
     if (text === '' || text.length > unitsMax || isInCode(state)) return;
-    const html = htmlOf(text, shelf);
+    const html = htmlOf(text, clipboardData.getData('text/plain'), shelf);
     if (html !== undefined) clipboardData.setData('text/html', html);
   }
 }

@@ -2,6 +2,8 @@
  * What is pasted with more than plain words, as Markdown: the entry of a chunk that loads at the
  * first such paste.
  */
+import { literalText } from '../../workspace/text/stored-text.ts';
+import { cleanText } from '../documents/markdown-files.ts';
 import { pictureInUrl } from '../images/data-url.ts';
 import { shelved, wordsOf, type PictureTaker } from '../images/shelved.ts';
 import { isBeside } from '../documents/file-names.ts';
@@ -13,7 +15,7 @@ import { withPictures } from './pictures-in-text.ts';
 import { picturesInRtf } from './rtf-pictures.ts';
 import { words } from './words.ts';
 
-/** Undefined: the plain text says it all, and is pasted as it is. */
+/** Undefined: the plain text may be Markdown. */
 export async function formatted(clip: Clip, taker: PictureTaker): Promise<string | undefined> {
   if (holdsPictures(clip.text)) return withPictures(clip.text, taker);
   if (clip.html === '') return tableOf(clip.text);
@@ -28,7 +30,7 @@ export async function formatted(clip: Clip, taker: PictureTaker): Promise<string
   const said = remarks.filter(remark => remark !== false).join(' ');
   if (said !== '') taker.say(said);
   const hasText = clip.text.trim() !== '';
-  return hasText && (isPlain || markdown === '') ? undefined : markdown;
+  return hasText && (isPlain || markdown === '') ? literalText(cleanText(clip.text)) : markdown;
 }
 
 export type FromFile = Omit<FromHtml, 'isPlain'>;

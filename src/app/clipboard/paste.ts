@@ -1,19 +1,16 @@
-/**
- * What a paste becomes. Plain text goes in as it is, by CodeMirror. So does everything where
- * formatting would harm: in code, and when the person asks for plain text.
- */
+/** Pasted pictures, addresses and formatting. Mere text is left to the editor (editor/transfer). */
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { cleanText } from '../documents/markdown-files.ts';
 import { linkAt, linkTo } from '../editor/link-edits.ts';
-import { isOurs } from '../editor/own-copy.ts';
+import { ownMarkdown } from '../editor/transfer/copy.ts';
 import { safeHref } from '../../workspace/export/safe-href.ts';
+import { isPlainAsked, typedMarkdown } from '../editor/transfer/paste.ts';
 import { imageIdOf } from '../images/image-shelf.ts';
 import { clipOf, holdsPictures, isFormatted, isPictures, type Clip } from './clip.ts';
 import { insertPictures, pictureTaker } from './pictures.ts';
-import { hasBlockAtEdge } from './fitted.ts';
 import { openPlace } from './places.ts';
-import { isInCode } from './surroundings.ts';
+import { isInCode } from '../editor/transfer/surroundings.ts';
 import { words } from './words.ts';
 
 const load = () => import('./formatted.ts');
@@ -63,7 +60,7 @@ async function insertFormatted(view: EditorView, clip: Clip): Promise<void> {
     // The plain words are here in any case.
     console.error(error);
   }
-  place.fill(cleanText(markdown ?? clip.text));
+  place.fill(markdown === undefined ? typedMarkdown(view.state, cleanText(clip.text)) : cleanText(markdown));
 }
 
 /**
@@ -76,37 +73,25 @@ async function bringPictures(view: EditorView, { text, html }: Clip): Promise<vo
   for (const picture of await (await load()).picturesIn(html)) shelf.put(picture);
 }
 
-/** The keys ask for plain text. Not every browser takes the formatting away then. */
-let isPlainAsked = false;
-
 export const pastes: Extension = EditorView.domEventHandlers({
-  keydown: ({ key, shiftKey, ctrlKey, metaKey }) => {
-    isPlainAsked = shiftKey && (ctrlKey || metaKey) && key.toLowerCase() === 'v';
-    return false;
-  },
   paste(event, view) {
     const { state } = view;
     if (event.clipboardData === null || state.readOnly) return false;
     const clip = clipOf(event.clipboardData);
-    const isPlain = isPlainAsked;
-    isPlainAsked = false;
+
     if (isPictures(clip)) {
       void insertPictures(view, clip.pictures);
       return true;
     }
-    if (isPlain || isInCode(state)) return false;
+    if (isPlainAsked() || isInCode(state)) return false;
     if (link(view, clip)) return true;
-    if (isOurs(clip)) {
-      void bringPictures(view, clip).catch(console.error);
-      // A heading, a list or a table cannot begin in the middle of a line.
-      const { from, to } = state.selection.main;
-      const neighbours = state.sliceDoc(Math.max(0, from - 2), from) + state.sliceDoc(to, to + 2);
-      if (/^\n*$/.test(neighbours) || !hasBlockAtEdge(clip.text, from === state.doc.lineAt(from).from))
-        return false;
-      openPlace(view).fill(cleanText(clip.text));
-      return true;
+    const own = ownMarkdown(event.clipboardData);
+    if (own !== undefined) {
+      void bringPictures(view, { ...clip, text: own }).catch(console.error);
+      return false;
     }
-    const isMore = isFormatted(clip) || (clip.html === '' && isCells(clip.text));
+    const isMore =
+      isFormatted(clip) || clip.language !== undefined || (clip.html === '' && isCells(clip.text));
     if (!isMore && !holdsPictures(clip.text)) return false;
     void insertFormatted(view, clip);
     return true;

@@ -5,8 +5,8 @@
  */
 import { Annotation, StateEffect, StateField, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
-import { fitted, fittedInTable } from './fitted.ts';
-import { isWithin } from './surroundings.ts';
+import { fitted, fittedInTable } from '../editor/transfer/fitted.ts';
+import { isWithin } from '../editor/transfer/surroundings.ts';
 
 interface Stretch {
   readonly id: number;

@@ -7,6 +7,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Document } from '../../crdt/document/document.ts';
 import { keepFocus } from '../../ui/keep-focus.ts';
+import { shownExcerpt } from '../../workspace/text/shown-text.ts';
 import { ValuesController } from '../documents/values-controller.ts';
 import {
   beginThread,
@@ -221,8 +222,17 @@ export class WsComments extends LitElement {
     </li>`;
   }
 
+  /** A quote is a piece of Markdown, and may have half of a pair. The page has the other half. */
+  #shownQuote(quote: string, from = 0): string {
+    const text = this.page?.text() ?? '';
+    return text.startsWith(quote, from)
+      ? shownExcerpt(text, { from, to: from + quote.length })
+      : shownExcerpt(quote);
+  }
+
   #thread(thread: Placed, nowMs: number): TemplateResult {
-    const { id, quote, comments, resolved, at } = thread;
+    const { id, comments, resolved, at } = thread;
+    const quote = this.#shownQuote(thread.quote, at);
     const isRead = id === this.thread;
     const text = quote.length > quoteShown ? `${quote.slice(0, quoteShown).trimEnd()}…` : quote;
     const turn = resolved ? words.reopen : words.resolve;
@@ -300,7 +310,11 @@ export class WsComments extends LitElement {
       this.draft === undefined
         ? nothing
         : html`<div class="draft">
-            <p class="quote"><q>${this.draft.quote.slice(0, quoteShown)}</q></p>
+            <p class="quote">
+              <q
+                >${this.#shownQuote(this.draft.quote, this.page?.placeOf(this.draft.anchor)?.from).slice(0, quoteShown)}</q
+              >
+            </p>
             ${this.#box(
               undefined,
               text => this.#begin(text),

@@ -8,6 +8,7 @@
 import { spanInJson } from './dates/json.ts';
 import { listOf, textOf, textsOf, valuesOf, type Values } from './json-values.ts';
 import { literal } from '../../workspace/export/literal.ts';
+import { readCardValues } from '../../workspace/model/card-values.ts';
 import type { Content, Flaw, IncomingCard, Seat } from './incoming.ts';
 
 /** Of the format that this version writes. */
@@ -122,9 +123,7 @@ function boardIn(values: Values): ExportedDocument['content'] {
           note: textOf(card.note),
           tags: textsOf(card.tags),
           people: textsOf(card.people),
-          ...(typeof card.due === 'string' && { due: card.due }),
-          ...(card.done === true && { isDone: true }),
-          ...(card.archived === true && { isArchived: true }),
+          ...readCardValues(key => card[key]),
           ...(Array.isArray(card.comments) && {
             comments: card.comments.map(valuesOf).map(({ name, at, text }) => ({
               name: textOf(name),

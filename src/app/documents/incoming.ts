@@ -1,6 +1,7 @@
 /** What files become: documents as they are to be written, and what is to be said of the rest. */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Dated } from '../../ui/time-span.ts';
+import type { CardValues } from '../../workspace/model/card-values.ts';
 import type { ListItem } from './list.ts';
 import type { ParsedRows } from './table-rows.ts';
 
@@ -63,14 +64,11 @@ export type Content =
     }
   | { readonly kind: 'bookings'; readonly bookables: readonly Seat[] };
 
-export interface IncomingCard {
+export interface IncomingCard extends CardValues {
   readonly title: string;
   readonly note: string;
   readonly tags: readonly string[];
   readonly people: readonly string[];
-  readonly due?: string;
-  readonly isDone?: boolean;
-  readonly isArchived?: boolean;
   readonly comments?: readonly { readonly name: string; readonly wallMs: number; readonly text: string }[];
 }
 

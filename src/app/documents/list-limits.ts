@@ -19,6 +19,7 @@ export const cardOf = (item: ListItem): IncomingCard => ({
   note: noteOf(item),
   tags: item.tags,
   people: item.people,
+  ...item.card?.values,
 });
 
 /** A title that is too long also stands whole at the start of the note. */

@@ -57,9 +57,36 @@ describe('a table', () => {
       tags: ['sea', 'summer'],
       people: ['Ana'],
       rest: [['Due', '2026-05-01']],
+      card: { values: { due: '2026-05-01' }, covered: [0] },
       places: undefined,
     });
     expect(listOfTable('Slot;Plätze\nKajak;4\nSUP;2').items.map(({ places }) => places)).toEqual([4, 2]);
+  });
+
+  test.each([
+    ['Due date', ['2038-04-03'], { due: '2038-04-03' }, ''],
+    ['Fällig am', ['3.4.2038'], { due: '2038-04-03' }, ''],
+    ['Deadline', ['April 3, 2038'], { due: '2038-04-03' }, ''],
+    ['期限', ['2038年4月3日'], { due: '2038-04-03' }, ''],
+    ['Due', ['03/Apr/38 9:30 AM'], { due: '2038-04-03' }, 'Due: 03/Apr/38 9:30 AM'],
+    ['Due', ['3/4/2038', '13/4/2038'], { due: '2038-04-03' }, ''],
+    ['Due', ['3/4/2038', '4/13/2038'], { due: '2038-03-04' }, ''],
+    ['Due', ['3/4/2038'], undefined, 'Due: 3/4/2038'],
+    ['Due', ['3 Apr 10:30'], undefined, 'Due: 3 Apr 10:30'],
+    ['Due', ['2038-02-30'], undefined, 'Due: 2038-02-30'],
+    ['Due', ['April 3, 2038 → May 1, 2038'], undefined, 'Due: April 3, 2038 → May 1, 2038'],
+    ['Done', ['TRUE'], { isDone: true }, ''],
+    ['Done', ['no'], {}, ''],
+    ['Done', ['half'], undefined, 'Done: half'],
+    ['Completed At', ['2038-04-03'], { isDone: true }, 'Completed At: 2038-04-03'],
+    ['Archived', ['yes'], { isArchived: true }, ''],
+  ])('the column %s with %j gives a card %j, and loses nothing', (name, cells, values, note) => {
+    const { items, remarks } = listOfTable(
+      [`Task,${name}`, ...cells.map(cell => `Paint,"${cell}"`)].join('\n'),
+    );
+    expect([items[0]!.card?.values, noteOf(items[0]!)]).toEqual([values, note]);
+    expect(items[0]!.rest).toEqual([[name, cells[0]]]);
+    expect(remarks).toHaveLength(values === undefined ? 1 : 0);
   });
 
   test('what our own export keeps from being computed is as it was written', () => {

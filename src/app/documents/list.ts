@@ -2,6 +2,8 @@
  * Lists from spreadsheets, mails and other programs, as what a board, a poll or a booking sheet has:
  * one item a row.
  */
+import { cardValues, readCardValues, type CardValues } from '../../workspace/model/card-values.ts';
+import { cellReader, type CellReader } from './cell-values.ts';
 import { examples } from './examples.ts';
 import { withoutMarkers } from './list-markers.ts';
 import { cleanText } from './markdown-files.ts';
@@ -26,6 +28,8 @@ export interface ListItem {
   readonly placesName?: string;
   /** How many of the other cells stood before the title, if any. */
   readonly titleAt?: number;
+  /** What a card has fields for, and the indexes in `rest` of the cells that its note then need not repeat. */
+  readonly card?: { readonly values: CardValues; readonly covered: readonly number[] };
 }
 
 export interface List {
@@ -83,16 +87,27 @@ export function listOfRows({ rows, strayQuotes }: ParsedRows, layout = guessLayo
     remarks.push(`Rows left out: ${examples(layout.skipped.map(at => textOfRow(rows[at])))}.`);
   if (strayQuotes.length > 0)
     remarks.push(`A quote that doesn’t enclose its cell was kept as text: ${examples(strayQuotes)}.`);
+  const readers = new Map<number, CellReader>();
+  for (const { key, type, noun } of cardValues) {
+    const at = layout.roles.indexOf(key);
+    if (at < 0) continue;
+    const cells = body.map(row => row[at] ?? '').filter(Boolean);
+    const read = cellReader(type, cells);
+    const unread = cells.filter(cell => read(cell) === undefined);
+    if (unread.length > 0) remarks.push(`Not clear as the ${noun}, and kept as text: ${examples(unread)}.`);
+    readers.set(at, read);
+  }
+  const readRow = (row: readonly string[]): ListItem => itemOf(row, names, layout, readers);
   const isTodoist = names[0] === 'TYPE' && names[1] === 'CONTENT';
   return {
     title: rows.slice(0, Math.max(0, layout.header)).map(textOfRow).join(' '),
-    items: isTodoist ? todoistItems(body, names, layout) : body.map(row => itemOf(row, names, layout)),
+    items: isTodoist ? todoistItems(body, readRow) : body.map(readRow),
     remarks,
   };
 }
 
 /** Todoist writes sections, comments and view settings as rows between its tasks. */
-function todoistItems(body: ParsedRows['rows'], names: readonly string[], layout: Layout): ListItem[] {
+function todoistItems(body: ParsedRows['rows'], readRow: (row: readonly string[]) => ListItem): ListItem[] {
   const items: ListItem[] = [];
   let section = '';
   for (const row of body) {
@@ -102,27 +117,39 @@ function todoistItems(body: ParsedRows['rows'], names: readonly string[], layout
     else if (type === 'note' && last !== undefined)
       items[items.length - 1] = { ...last, rest: [...last.rest, ['', content]] };
     else if (type !== 'meta') {
-      const item = itemOf(row.with(0, ''), names, layout);
+      const item = readRow(row.with(0, ''));
       items.push({ ...item, group: item.group || section });
     }
   }
   return items;
 }
 
-function itemOf(row: readonly string[], names: readonly string[], { roles }: Layout): ListItem {
+/** `readers`: by column, for those that are fields of a card. */
+function itemOf(
+  row: readonly string[],
+  names: readonly string[],
+  { roles }: Layout,
+  readers: ReadonlyMap<number, CellReader>,
+): ListItem {
+  const valueRoles = cardValues.map(({ key }) => key);
   const columnsOf = (...wanted: Role[]): number[] =>
     roles.flatMap((role, at) => (wanted.includes(role) && row[at] ? [at] : []));
   const partsOf = (role: Role): string[] =>
     columnsOf(role).flatMap(at => row[at]?.split(/[,;|]/).flatMap(part => part.trim() || []) ?? []);
-  const [title = -1] = [...columnsOf('title'), ...columnsOf('field', 'note')];
+  const [title = -1] = [...columnsOf('title'), ...columnsOf('field', 'note'), ...columnsOf(...valueRoles)];
   const [[group = -1], [places = -1]] = [columnsOf('group'), columnsOf('places')];
   // Spreadsheets write 4 as 4.0, and keyboards of East Asia as ４. 1.000 is ambiguous, and stays text.
   const [, digits] = /^(\d{1,9})(?:[.,]00?)?$/.exec((row[places] ?? '').normalize('NFKC')) ?? [];
   const amount = digits === undefined ? undefined : Number(digits);
-  const others = columnsOf('title', 'field', 'note', 'group', 'places').filter(
+  const others = columnsOf('title', 'field', 'note', 'group', 'places', ...valueRoles).filter(
     at => at !== title && at !== group && (at !== places || amount === undefined),
   );
   const titleAt = others.filter(at => at < title).length;
+  const cells = others.map(at => readers.get(at)?.(row[at] ?? ''));
+  const card = {
+    values: readCardValues(key => cells[others.indexOf(roles.indexOf(key))]?.value),
+    covered: cells.flatMap((cell, at) => (cell?.isWhole === true ? [at] : [])),
+  };
   return {
     title: row[title] ?? '',
     group: row[group] ?? '',
@@ -132,6 +159,7 @@ function itemOf(row: readonly string[], names: readonly string[], { roles }: Lay
     places: amount,
     ...(amount !== undefined && { placesName: names[places] ?? '' }),
     ...(titleAt > 0 && { titleAt }),
+    ...(cells.some(Boolean) && { card }),
   };
 }
 
@@ -144,7 +172,10 @@ export const lineOf = ({ title, titleAt = 0, rest, group, tags, people }: ListIt
 export const answerOf = (item: ListItem): string =>
   item.places === undefined ? lineOf(item) : `${lineOf(item)}, ${String(item.places)}`;
 /** What a card has no other place for. */
-export const noteOf = ({ rest, places, placesName = '' }: ListItem): string =>
-  [...(places === undefined ? [] : [[placesName, String(places)] as const]), ...rest]
+export const noteOf = ({ rest, places, placesName = '', card }: ListItem): string =>
+  [
+    ...(places === undefined ? [] : [[placesName, String(places)] as const]),
+    ...rest.filter((_, at) => card?.covered.includes(at) !== true),
+  ]
     .map(([name, value]) => (name === '' ? value : `${name}: ${value}`))
     .join('\n');

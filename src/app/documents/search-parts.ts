@@ -1,9 +1,10 @@
 /**
  * What is searched in a document: parts small enough that a hit in one leads to a place. The parts
- * of a page are its sections, and pieces of long sections. The other kinds of document name their
+ * of a page are pieces of its shown text. The other kinds of document name their
  * parts in their `content.ts`.
  */
 import type { DocumentId } from '../../base/ids.ts';
+import type { PageView } from '../../workspace/text/shown-text.ts';
 
 export interface Part {
   /** Names a card, an answer, a slot, or a page's thread. Empty: the document itself. */
@@ -11,6 +12,8 @@ export interface Part {
   /** In a page: where the part begins, in UTF-16 units. */
   readonly from: number;
   readonly text: string;
+  /** Only on a whole page, whose `text` is Markdown. The Worker reads and divides it. */
+  readonly view?: PageView;
 }
 
 export interface SearchedDocument {
@@ -23,7 +26,8 @@ const partUnits = 1500;
 /** … or, if that line is long, in the middle of it: at the last space before this many more. */
 const lineUnitsMax = 8000;
 
-export function partsOfPage(text: string): Part[] {
+/** `headings`: where lines begin that are headings. */
+export function partsOfPage(text: string, headings: ReadonlySet<number> = new Set()): Part[] {
   const parts: Part[] = [];
   let from = 0;
   const close = (to: number): void => {
@@ -32,7 +36,7 @@ export function partsOfPage(text: string): Part[] {
     from = to;
   };
   for (let at = 0; at < text.length;) {
-    if (text[at] === '#' || at - from >= partUnits) close(at);
+    if (headings.has(at) || at - from >= partUnits) close(at);
     const end = text.indexOf('\n', at);
     const next = end === -1 ? text.length : end + 1;
     while (next - from > lineUnitsMax) {

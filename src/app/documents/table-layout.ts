@@ -1,4 +1,5 @@
 /** Guesses which row of a table is its header, which rows are no items, and what each column means. */
+import { mapCardValues } from '../../workspace/model/card-values.ts';
 
 export type Rows = readonly (readonly string[])[];
 
@@ -36,6 +37,7 @@ const names = {
   note: /^(?:notes?|descriptions?|details|body|content|notiz(?:en)?|beschreibung|remarques?|notas?|descripción|descrição|descrizione|notitie|メモ|説明|备注|描述|описание|заметка)$/i,
   places:
     /^(?:places|seats|spots|capacity|quantity|amount|count|plätze|anzahl|menge|places disponibles|quantité|plazas|cantidad|posti|quantità|plaatsen|aantal|места|количество|数量|人数)$/i,
+  ...mapCardValues('key', ({ columnNames }) => columnNames),
 } as const;
 
 /** Columns that are common, and never the title. */

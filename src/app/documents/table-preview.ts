@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { countOf } from '../../ui/quantities.ts';
+import { cardValues, mapCardValues } from '../../workspace/model/card-values.ts';
 import { guessLayout, headerRowMax, type Layout, type Role, type TablePreview } from './table-layout.ts';
 
 const roleNames: Readonly<Record<Role, string>> = {
@@ -11,6 +12,7 @@ const roleNames: Readonly<Record<Role, string>> = {
   group: 'Board column',
   tags: 'Tags',
   people: 'People',
+  ...mapCardValues('key', ({ label }) => label),
   places: 'Places',
   skip: 'Leave out',
 };
@@ -32,7 +34,7 @@ const valueOf = ({ target }: Event): string => (target as HTMLSelectElement).val
 
 function roleChoice({ table, layout, change }: Props, at: number): TemplateResult {
   const choose = (role: Role): void => {
-    const isSingle = role === 'title' || role === 'group' || role === 'places';
+    const isSingle = ['title', 'group', 'places', ...cardValues.map(({ key }) => key)].includes(role);
     const roles = layout.roles.map(other => (isSingle && other === role ? 'field' : other));
     change({ ...layout, roles: roles.with(at, role) });
   };

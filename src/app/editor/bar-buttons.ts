@@ -9,6 +9,8 @@ import { icons } from './icons.ts';
 import { lineStyleOf, setLineStyle, type LineStyle } from './line-styles.ts';
 import { linkAt } from './link-edits.ts';
 import { askForLink } from './link-form.ts';
+import { tab } from './markdown-keys.ts';
+import { commitComposition } from './markup/filter.ts';
 import { revert } from './preview/cell-editor.ts';
 import { caretCell } from './preview/tables.ts';
 import { insertMenu, styleMenu } from './slash-menu.ts';
@@ -32,7 +34,10 @@ export function barButtons(view: EditorView, isDocked: boolean): TemplateResult[
       title=${name}
       aria-label=${name.replace(/ \(.*/, '')}
       aria-pressed=${isOn ?? nothing}
-      @click=${() => void run(view)}
+      @click=${() => {
+        commitComposition(view);
+        run(view);
+      }}
     >
       ${face}
     </button>`;
@@ -55,12 +60,15 @@ export function barButtons(view: EditorView, isDocked: boolean): TemplateResult[
     isCell
       ? [menu(rowMenu), menu(columnMenu)]
       : menu(styleMenu, isDocked ? style : `${style} ▾`, `${styleMenu.name}: ${style}`),
+    isDocked && /list/i.test(lineStyleOf(state))
+      ? [button('Outdent', icons.outdent, tab(false)), button('Indent', icons.indent, tab(true))]
+      : [],
     emphasis('bold', 'Bold', '$mod+B'),
     emphasis('italic', 'Italic', '$mod+I'),
     button('Link', icons.link, askForLink, linkAt(view) !== undefined),
     comment ? button(withKey('Comment', commentKey), icons.comment, comment) : [],
     isCell ? [] : list('Checklist', icons.checklist),
-    // A phone has room for eight buttons. These two are also in the style menu.
+    // A phone has room for eight buttons, and scrolls to more. These two are also in the style menu.
     isCell || isDocked ? [] : [list('List', icons.list), list('Numbered list', icons.numbered)],
   ].flat();
 }

@@ -14,6 +14,7 @@ import type { Command, EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { wordsFrom } from './block-marks.ts';
 import { nested } from './list-nesting.ts';
+import { isEmptyLine } from './markup/layout.ts';
 
 const quotes = /^(?:[ \t]{0,3}>[ \t]?)*/;
 const item = /^([ \t]*)(?:([-*+])|(\d{1,9})([.)]))([ \t]+)(\[[ xX]\][ \t]+)?/;
@@ -93,7 +94,7 @@ export const enter: Command = view => {
   const quoted = quotes.exec(line.text)?.[0].length ?? 0;
   const isItem = isMarked && item.test(line.text.slice(quoted));
   if (at < words) return false;
-  if (isMarked && words === line.to && marks !== undefined) {
+  if (isMarked && isEmptyLine({ text: state.sliceDoc(words, line.to) }) && marks !== undefined) {
     if (!isItem) return unmark(view, line, line.from, line.to, true);
     return moveOut(view, line) || unmark(view, line, line.from + quoted, line.to, quoted === 0);
   }

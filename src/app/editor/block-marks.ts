@@ -4,7 +4,7 @@ import type { EditorState, Line } from '@codemirror/state';
 
 /** Each takes all of its blanks at once, so a line of blanks takes no longer than others. */
 const marks =
-  /^(?:[ \t]{0,3}>[ \t]?)*(?:[ \t]*(?:[-*+]|\d{1,9}[.)])[ \t]+(?=\S|$)(?:\[[ xX]\][ \t]+(?=\S|$))?)*(?: {0,3}#{1,6}[ \t]+(?=\S|$))?/;
+  /^(?:[ \t]{0,3}>[ \t]?)*(?:[ \t]*(?:[-*+]|\d{1,9}[.)])[ \t]+(?=\S|\r?$)(?:\[[ xX]\][ \t]+(?=\S|\r?$))?)*(?: {0,3}#{1,6}[ \t]+(?=\S|\r?$))?/;
 const names = new Set(['ListMark', 'QuoteMark', 'HeaderMark']);
 
 /** Where the words of a line begin. */

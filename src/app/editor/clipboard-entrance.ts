@@ -6,8 +6,7 @@
 import { Facet, StateEffect, type Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView } from '@codemirror/view';
 import type { PictureTaker } from '../images/shelved.ts';
-import { afterFirstPicture } from '../../ui/after-frame.ts';
-import { load as chunks } from '../chunks.ts';
+import { afterOpening, load as chunks } from '../chunks.ts';
 
 const isLoaded = Facet.define<true, boolean>({ combine: values => values.length > 0 });
 
@@ -41,7 +40,7 @@ export function clipboardEntrance(taker: PictureTaker): Extension {
   return ViewPlugin.define(
     view => {
       let isClosed = false;
-      afterFirstPicture(() => {
+      afterOpening(() => {
         if (!isClosed) load(view, taker).catch(() => undefined);
       });
       return {

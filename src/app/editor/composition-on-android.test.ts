@@ -6,9 +6,10 @@ const { userAgent } = navigator;
 const beAgent = (agent: string): Promise<unknown> =>
   devtools().send('Emulation.setUserAgentOverride', { userAgent: agent });
 await beAgent(userAgent.replace(/\(.*?\)/, '(Linux; Android 15; Pixel 9)'));
-const [{ openEditor }, { EditorView }] = await Promise.all([
+const [{ openEditor }, { EditorView }, { preview }] = await Promise.all([
   import('./editor.ts'),
   import('@codemirror/view'),
+  import('./preview/preview.ts'),
 ]);
 // CodeMirror has read it by now. A hook would not run in a tier that skips these tests, and later files would inherit it.
 await beAgent(userAgent);
@@ -18,4 +19,4 @@ test('CodeMirror takes this for Android', () => {
   expect(contentDOM).toHaveProperty('editContext', expect.any(EventTarget));
 });
 
-compositionSuite(openEditor);
+compositionSuite(openEditor, preview);

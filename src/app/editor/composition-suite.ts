@@ -3,6 +3,7 @@
  * page. CodeMirror follows a composition in two ways and checks once, while loading, whether it
  * runs on Android. So there is a test file for each way.
  */
+import type { Extension } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import { afterEach, expect, test, vi } from 'vitest';
 import { cdp } from 'vitest/browser';
@@ -10,6 +11,7 @@ import { PlainPage } from '../testing/plain-page.ts';
 import { PlainValues } from '../testing/plain-session.ts';
 import { replica } from '../testing/plain-status.ts';
 import type { openEditor } from './editor.ts';
+import { press } from '../testing/random-user/keyboard.ts';
 import { eventually } from '../testing/eventually.ts';
 
 const ana = { name: 'Ana', colour: 2 };
@@ -30,7 +32,7 @@ const commit = (text: string): Promise<unknown> => devtools().send('Input.insert
 /** Text behind the word, so that the word is not at the end of the page. */
 const more = `\n${'and more '.repeat(30)}`;
 
-export function compositionSuite(open: typeof openEditor): void {
+export function compositionSuite(open: typeof openEditor, preview: Extension): void {
   let close = (): void => undefined;
   afterEach(() => {
     vi.useRealTimers();
@@ -38,7 +40,10 @@ export function compositionSuite(open: typeof openEditor): void {
   });
 
   /** The caret is at `|`. */
-  function write(marked: string): { page: PlainPage; view: EditorView; shown: () => string } {
+  function write(
+    marked: string,
+    extensions: Extension = [],
+  ): { page: PlainPage; view: EditorView; shown: () => string } {
     const page = new PlainPage(marked.replace('|', ''));
     const host = document.createElement('div');
     document.body.append(host);
@@ -48,6 +53,7 @@ export function compositionSuite(open: typeof openEditor): void {
       values: new PlainValues(),
       onComment: () => undefined,
       onTitle: () => undefined,
+      preview: extensions,
     });
     close = () => {
       editor.close();
@@ -79,6 +85,53 @@ export function compositionSuite(open: typeof openEditor): void {
     await commit('日本語');
     await both(page, shown, after);
   });
+
+  /** `‸` marks the selection, and `^` is Ctrl+B. */
+  async function written(marked: string, parts: readonly string[], isComposed: boolean): Promise<string> {
+    const { page, view } = write('|', preview);
+    const anchor = marked.indexOf('‸');
+    view.dispatch({
+      changes: { from: 0, insert: marked.replaceAll('‸', '') },
+      selection: { anchor, head: Math.max(anchor, marked.lastIndexOf('‸') - 1) },
+    });
+    for (const part of parts)
+      if (part === '^') await press('Mod-b');
+      else if (isComposed && part !== ' ') {
+        await compose(...Array.from(part, (_, n) => part.slice(0, n + 1)));
+        await commit(part);
+      } else for (const key of part) await commit(key);
+    close();
+    return page.text();
+  }
+
+  const table = '| A |\n| - |\n';
+  const cases = [
+    ['Bring **very ‸warm** coats‸ today', ['few'], 'Bring **very** few today'],
+    ['a ‸b [c‸d](www.e.org)', ['xy'], 'a xy[d](www.e.org)'],
+    ['a **‸b‸** c', ['xy'], 'a **xy** c'],
+    ['a **b‸c**\n\n# d‸e', ['xy'], 'a **b**xye'],
+    ['a ‸', ['^', 'bc', ' ', 'de', '^', ' ', 'fg'], 'a **bc de** fg'],
+    ['‸', ['^', '明日', 'です。', '^', 'はい'], '**明日です**。はい'],
+    ['‸は', ['^', '雨。', '今日'], '**雨。今日**は'],
+    ['_a_‸', ['bc'], '*a*bc'],
+    ['- [ ] ‸', ['ab', ' ', 'cd'], '- [ ] ab cd'],
+    ['‸', ['Chef', '*', 'in'], 'Chef\\*in'],
+    [`${table}‸`, ['ab'], `${table}\nab`],
+    [`${table}| ‸ |`, ['^', 'ab', ' ', 'cd'], `${table}| **ab cd** |`],
+    [`${table}| **a ‸b** c‸ d |`, ['xy'], `${table}| **a** xy d |`],
+    [`${table}| ‸ |`, ['^', '雨。', '^', 'はい'], `${table}| **雨**。はい |`],
+  ] as const;
+  for (const [n, [marked, parts, result]] of cases.entries())
+    test(
+      `keys and composition both write ${JSON.stringify(result)}`,
+      { tags: n === 0 ? [] : ['rest'] },
+      async () => {
+        expect([await written(marked, parts, false), await written(marked, parts, true)]).toEqual([
+          result,
+          result,
+        ]);
+      },
+    );
 
   test('what is written on other lines meanwhile is shown at once', async () => {
     const { page, shown } = write(`one\ntwo |\nthree${more}`);

@@ -1,5 +1,6 @@
 import '../../ui/tokens.css';
 import { compositionSuite } from './composition-suite.ts';
 import { openEditor } from './editor.ts';
+import { preview } from './preview/preview.ts';
 
-compositionSuite(openEditor);
+compositionSuite(openEditor, preview);

@@ -24,6 +24,7 @@ import { remoteCursors } from '../../space/codemirror/remote-cursors.ts';
 import { editorExtensions, spaceAbove } from './setup.ts';
 import { SteadyView, type Stand } from './steady-view.ts';
 import { dispatchTo, tablesOf } from './table-binding.ts';
+import { markdownIn } from './transfer/copy.ts';
 import './ws-note.ts';
 
 export interface PageEditor {
@@ -32,6 +33,8 @@ export interface PageEditor {
   /** Scrolls no further than necessary, and does not take the focus. */
   keepInSight(at: number): void;
   focus(): void;
+  /** Of the selection, or else of the whole page. */
+  markdown(): string;
   /** Shows which thread is open. `reveal`: also scrolls to its text. */
   readThread(thread: string | undefined, reveal: boolean): void;
   /** Selects a stretch of the text and scrolls to it. */
@@ -222,6 +225,10 @@ export function openEditor(options: PageEditorOptions): PageEditor {
         ),
       }),
     focus: () => view.focus(),
+    markdown: () => {
+      const { selection, doc } = view.state;
+      return markdownIn(view.state, selection.main.empty ? { from: 0, to: doc.length } : selection.main);
+    },
     readThread: (thread, reveal) => view.dispatch(reading(view.state, thread, reveal)),
     reveal: (from, to) => {
       showHeld(page, view);

@@ -31,9 +31,12 @@ function around(state: EditorState, { from, to }: Stretch, kind: Emphasis): Synt
   return found;
 }
 
+export const hasEmphasis = (state: EditorState, stretch: Stretch, kind: Emphasis): boolean =>
+  around(state, stretch, kind) !== undefined;
+
 export function isEmphasized(state: EditorState, stretch: Stretch, kind: Emphasis): boolean {
   const next = state.field(typing, false)?.styles[kinds[kind].name];
-  return next === undefined ? around(state, stretch, kind) !== undefined : next !== '';
+  return next === undefined ? hasEmphasis(state, stretch, kind) : next !== '';
 }
 
 function toggle(state: EditorState, stretch: Stretch, kind: Emphasis): TransactionSpec {

@@ -3,46 +3,134 @@
  * browser's own search finds only the lines in sight, since the editor draws no others.
  */
 import { html, nothing, render, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { StateEffect, StateField, type EditorState } from '@codemirror/state';
 import {
-  SearchQuery,
-  closeSearchPanel,
-  findNext,
-  findPrevious,
-  getSearchQuery,
-  openSearchPanel,
-  replaceAll,
-  replaceNext,
-  search,
-  searchKeymap,
-  setSearchQuery,
-} from '@codemirror/search';
-import { StateEffect, type EditorState } from '@codemirror/state';
-import { EditorView, keymap, runScopeHandlers, type Command, type Panel } from '@codemirror/view';
+  EditorView,
+  showPanel,
+  keymap,
+  runScopeHandlers,
+  Decoration,
+  type Command,
+  type Panel,
+  type ViewUpdate,
+} from '@codemirror/view';
+import type { Stretch } from '../../space/codemirror/composition.ts';
 import { icons } from '../../ui/all-icons.ts';
+import { shownExcerpt } from '../../workspace/text/shown-text.ts';
+import { isReplaceable, matchesIn, replacing, type Query } from './matches.ts';
+import { focusCaret } from './preview/cell-editor.ts';
+import { cellMarks } from './preview/cell-marks.ts';
+import { shownIn } from './shown.ts';
 
 /** Nobody counts further, and counting takes time on a long page. */
 const countMax = 1000;
 
+/** A longer page is searched again only when the typing pauses. */
+const quickUnitsMax = 20_000;
+const pauseMs = 250;
+
+interface Search extends Query {
+  readonly isOpen: boolean;
+  readonly matches: readonly Stretch[];
+}
+
+const setSearch = StateEffect.define<Partial<Omit<Search, 'matches'>>>();
+
+const isSelected = ({ selection: { main } }: EditorState, { from, to }: Stretch): boolean =>
+  from === main.from && to === main.to;
+const classOf = (state: EditorState, match: Stretch): string =>
+  `cm-searchMatch${isSelected(state, match) ? ' cm-searchMatch-selected' : ''}`;
+const createPanel = (view: EditorView): Panel => new FindPanel(view);
+
+const search: StateField<Search> = StateField.define<Search>({
+  create: () => ({ text: '', matchesCase: false, isOpen: false, matches: [] }),
+  update(before, transaction) {
+    const { effects, changes, docChanged, newDoc } = transaction;
+    const asked = effects.find(effect => effect.is(setSearch))?.value;
+    if (asked === undefined && !(docChanged && before.isOpen)) return before;
+    const next = { ...before, ...asked };
+    if (asked !== undefined || newDoc.length <= quickUnitsMax)
+      return { ...next, matches: next.isOpen ? matchesIn(transaction.state, next, countMax) : [] };
+    return {
+      ...next,
+      matches: before.matches.map(({ from, to }) => ({ from: changes.mapPos(from), to: changes.mapPos(to) })),
+    };
+  },
+  provide: field => [
+    showPanel.from(field, ({ isOpen }) => (isOpen ? createPanel : null)),
+    EditorView.decorations.compute([field, 'selection'], state =>
+      Decoration.set(
+        state
+          .field(field)
+          .matches.filter(({ from, to }) => from < to)
+          .map(match => Decoration.mark({ class: classOf(state, match) }).range(match.from, match.to)),
+        true,
+      ),
+    ),
+    cellMarks.compute([field, 'selection'], state =>
+      state.field(field).matches.map(match => {
+        const key = classOf(state, match);
+        return { ...match, key, draw: (element: HTMLElement) => element.setAttribute('class', key) };
+      }),
+    ),
+  ],
+});
+
 /** `3 of 12`; which one is selected, if one is. */
-function countIn(state: EditorState, query: SearchQuery): string {
-  if (!query.valid) return '';
-  const { from, to } = state.selection.main;
-  let [count, selected] = [0, 0];
-  const matches = query.getCursor(state);
-  for (let next = matches.next(); next.done !== true && count <= countMax; next = matches.next()) {
-    count++;
-    if (next.value.from === from && next.value.to === to) selected = count;
-  }
-  const all = count > countMax ? `more than ${String(countMax)}` : String(count);
-  if (count === 0) return 'None';
+function countIn(state: EditorState): string {
+  const { text, matches } = state.field(search);
+  if (matches.length === 0) return text === '' ? '' : 'None';
+  const selected = matches.findIndex(match => isSelected(state, match)) + 1;
+  const all = matches.length > countMax ? `more than ${String(countMax)}` : String(matches.length);
   return selected === 0 ? all : `${String(selected)} of ${all}`;
 }
+
+const step =
+  (by: 1 | -1): Command =>
+  view => {
+    const { state } = view;
+    const matches = matchesIn(state, state.field(search));
+    if (by < 0) matches.reverse();
+    const { from, to } = state.selection.main;
+    const selected = matches.findLastIndex(match => isSelected(state, match));
+    const next =
+      (selected < 0
+        ? matches.find(match => (by > 0 ? match.from >= from : match.to <= to))
+        : matches[selected + 1]) ?? matches[0];
+    if (next === undefined) return false;
+    const line = shownExcerpt(state.doc.lineAt(next.from).text).slice(0, 200);
+    view.dispatch({
+      selection: { anchor: next.from, head: next.to },
+      effects: EditorView.announce.of(line),
+      scrollIntoView: true,
+      userEvent: 'select.search',
+    });
+    // CodeMirror scrolls only to the table.
+    requestAnimationFrame(() =>
+      view.contentDOM
+        .querySelector('table .cm-searchMatch-selected')
+        ?.scrollIntoView({ block: 'nearest', inline: 'nearest' }),
+    );
+    return true;
+  };
+const findNext = step(1);
+const findPrevious = step(-1);
+
+const closeFind: Command = view => {
+  if (!view.state.field(search).isOpen) return false;
+  view.dispatch({ effects: setSearch.of({ isOpen: false }) });
+  focusCaret(view);
+  return true;
+};
 
 class FindPanel implements Panel {
   readonly dom = document.createElement('form');
   readonly top = true;
   readonly #view: EditorView;
   #isReplacing = false;
+  #replacement = '';
+  #timer: number | undefined;
 
   constructor(view: EditorView) {
     this.#view = view;
@@ -53,13 +141,32 @@ class FindPanel implements Panel {
     this.dom.addEventListener('keydown', event => this.#key(event));
     this.#draw();
   }
-  mount(): void {
-    this.#field?.select();
+  update({ docChanged, selectionSet, state, startState }: ViewUpdate): void {
+    if (selectionSet || state.field(search) !== startState.field(search)) this.#draw();
+    if (!docChanged || state.doc.length <= quickUnitsMax) return;
+    window.clearTimeout(this.#timer);
+    this.#timer = window.setTimeout(() => this.#ask({}), pauseMs);
   }
-  update({ docChanged, selectionSet, transactions }: Parameters<NonNullable<Panel['update']>>[0]): void {
-    const isAsked = transactions.some(({ effects }) => effects.some(effect => effect.is(setSearchQuery)));
-    if (docChanged || selectionSet || isAsked) this.#draw();
+
+  destroy(): void {
+    window.clearTimeout(this.#timer);
   }
+
+  readonly #replaceNext: Command = view => {
+    const { state } = view;
+    const match = matchesIn(state, state.field(search)).find(one => isSelected(state, one));
+    if (match !== undefined && isReplaceable(match)) {
+      const spec = replacing(state, [match], this.#replacement);
+      view.dispatch({ ...spec, selection: { anchor: state.changes(spec.changes).mapPos(match.to, 1) } });
+    }
+    return findNext(view);
+  };
+
+  readonly #replaceAll: Command = view => {
+    const { state } = view;
+    view.dispatch(replacing(state, matchesIn(state, state.field(search)), this.#replacement));
+    return true;
+  };
 
   get #field(): HTMLInputElement | null {
     return this.dom.querySelector('[main-field]');
@@ -71,18 +178,16 @@ class FindPanel implements Panel {
       (event.shiftKey ? findPrevious : findNext)(this.#view);
     } else if (event.key === 'Enter' && event.target instanceof HTMLInputElement) {
       event.preventDefault();
-      replaceNext(this.#view);
+      this.#replaceNext(this.#view);
     }
   }
-  #ask(change: Partial<Pick<SearchQuery, 'search' | 'replace' | 'caseSensitive'>>): void {
-    const { search, replace, caseSensitive } = getSearchQuery(this.#view.state);
-    const query = new SearchQuery({ search, replace, caseSensitive, literal: true, ...change });
-    this.#view.dispatch({ effects: setSearchQuery.of(query) });
+  #ask(change: Partial<Query>): void {
+    this.#view.dispatch({ effects: setSearch.of(change) });
   }
 
   #draw(): void {
     const view = this.#view;
-    const query = getSearchQuery(view.state);
+    const query = view.state.field(search);
     const valueOf = (event: Event): string => (event.currentTarget as HTMLInputElement).value;
     const button = (name: string, picture: TemplateResult | string, run: Command): TemplateResult =>
       html`<button type="button" title=${name} aria-label=${name} @click=${() => void run(view)}>
@@ -97,17 +202,17 @@ class FindPanel implements Panel {
             placeholder="Find"
             autocomplete="off"
             spellcheck="false"
-            .value=${query.search}
-            @input=${(event: Event) => this.#ask({ search: valueOf(event) })}
+            .value=${live(query.text)}
+            @input=${(event: Event) => this.#ask({ text: valueOf(event) })}
           />
-          <span role="status">${countIn(view.state, query)}</span>
+          <span role="status">${countIn(view.state)}</span>
           ${button('Previous', '↑', findPrevious)} ${button('Next', '↓', findNext)}
           <button
             type="button"
             title="Match case"
             aria-label="Match case"
-            aria-pressed=${query.caseSensitive}
-            @click=${() => this.#ask({ caseSensitive: !query.caseSensitive })}
+            aria-pressed=${query.matchesCase}
+            @click=${() => this.#ask({ matchesCase: !query.matchesCase })}
           >
             Aa
           </button>
@@ -125,7 +230,7 @@ class FindPanel implements Panel {
                   Replace
                 </button>`
           }
-          ${button('Close', icons.close, closeSearchPanel)}
+          ${button('Close', icons.close, closeFind)}
         </div>
         ${
           this.#isReplacing
@@ -135,11 +240,11 @@ class FindPanel implements Panel {
                   aria-label="Replace with"
                   placeholder="Replace with"
                   autocomplete="off"
-                  .value=${query.replace}
-                  @input=${(event: Event) => this.#ask({ replace: valueOf(event) })}
+                  .value=${this.#replacement}
+                  @input=${(event: Event) => (this.#replacement = valueOf(event))}
                 />
-                ${button('Replace this one', 'Replace', replaceNext)}
-                ${button('Replace all', 'All', replaceAll)}
+                ${button('Replace this one', 'Replace', this.#replaceNext)}
+                ${button('Replace all', 'All', this.#replaceAll)}
               </div>`
             : nothing
         }`,
@@ -199,16 +304,20 @@ const look = EditorView.theme({
   '.cm-searchMatch-selected': { background: 'color-mix(in oklch, var(--waiting) 50%, transparent)' },
 });
 
-const extended = new WeakSet<EditorView>();
+const scope = 'editor search-panel';
+const keys = keymap.of([
+  ...['F3', 'Mod-g'].map(key => ({ key, run: findNext, shift: findPrevious, scope, preventDefault: true })),
+  { key: 'Escape', run: closeFind, scope },
+]);
 
 /** Opens the search, with the words that are selected. */
 export function openFind(view: EditorView): void {
-  if (!extended.has(view)) {
-    extended.add(view);
-    const find = [search({ top: true, literal: true, createPanel: view => new FindPanel(view) }), look];
-    // Its other keys are for programmers.
-    const keys = searchKeymap.filter(({ key = '' }) => /^(?:Mod-f|F3|Mod-g|Escape)$/.test(key));
-    view.dispatch({ effects: StateEffect.appendConfig.of([find, keymap.of(keys)]) });
-  }
-  openSearchPanel(view);
+  if (view.state.field(search, false) === undefined)
+    view.dispatch({ effects: StateEffect.appendConfig.of([search, look, keys]) });
+  const { main } = view.state.selection;
+  const { text = '' } = main.empty ? {} : shownIn(view.state, main);
+  view.dispatch({ effects: setSearch.of({ isOpen: true, ...(/^[^\n\t]{1,100}$/.test(text) && { text }) }) });
+  const field = view.dom.querySelector<HTMLInputElement>('[main-field]');
+  field?.focus();
+  field?.select();
 }

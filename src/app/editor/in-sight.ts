@@ -7,6 +7,7 @@
  */
 import { syntaxTree } from '@codemirror/language';
 import type { EditorView, DecorationSet, PluginValue, ViewUpdate } from '@codemirror/view';
+import { composed, isComposed } from './markup/composed.ts';
 
 export class InSight implements PluginValue {
   readonly #view: EditorView;
@@ -21,7 +22,22 @@ export class InSight implements PluginValue {
   }
   update(update: ViewUpdate): void {
     const tree = syntaxTree(update.state);
-    if (update.docChanged || update.viewportChanged || tree !== this.#tree) this.drawAgain();
+    // The markup around a composed word is completed only at its end. Until then it keeps its look.
+    const word = update.state.field(composed, false);
+    if (
+      word !== undefined &&
+      /[*_~`[\]]/.test(word.replaced + update.state.sliceDoc(Math.max(0, word.from - 1), word.to + 1)) &&
+      !update.viewportMoved &&
+      update.transactions.every(one => !one.docChanged || isComposed(one))
+    )
+      this.#drawn = this.#drawn?.map(update.changes);
+    else if (
+      update.docChanged ||
+      update.viewportChanged ||
+      tree !== this.#tree ||
+      word !== update.startState.field(composed, false)
+    )
+      this.drawAgain();
     this.#tree = tree;
   }
   protected drawAgain(): void {

@@ -1,21 +1,20 @@
 /** Makes words a link, and changes where a link leads. */
-import { syntaxTree } from '@codemirror/language';
 import type { EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { letGo } from './preview/touch.ts';
 import type { EditorState } from '@codemirror/state';
 import type { Stretch } from '../../space/codemirror/composition.ts';
 import { wordsFrom } from './block-marks.ts';
-import { completeEdit } from './markup/complete-edit.ts';
+import { completeEdit, nodeAround } from './markup/complete-edit.ts';
 import { isComplete } from './markup/filter.ts';
 import { wordsIn } from './markup/words-in.ts';
 
 /** The link around the selection. */
 export function linkAt({ state }: Pick<EditorView, 'state'>): SyntaxNode | undefined {
   const { from, to } = state.selection.main;
-  let node: SyntaxNode | null = syntaxTree(state).resolveInner(from, 1);
-  while (node !== null && (node.name !== 'Link' || node.to < to)) node = node.parent;
-  return node ?? undefined;
+  // Its syntax is hidden, so a caret at either end counts as in it.
+  const node = nodeAround(state, from === to ? from : from + 1, /^Link$/);
+  return node && node.from <= from && to <= node.to ? node : undefined;
 }
 
 /** The words of the link around the selection, or else the selected words of its first line or cell. */
@@ -64,6 +63,3 @@ export function linkTo(
     userEvent,
   });
 }
-
-/** A name may have letters that mean something in Markdown. */
-export const asText = (name: string): string => name.replace(/[\\`*_~[\]<|]/g, '\\$&');

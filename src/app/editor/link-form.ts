@@ -2,8 +2,11 @@
 import { StateEffect } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import { html, nothing, type TemplateResult } from 'lit';
+import { escapeWords } from '../../space/pages/escape.ts';
 import { safeHref } from '../../workspace/export/safe-href.ts';
-import { asText, linkAt, linkTo, linkWords } from './link-edits.ts';
+import { shownExcerpt } from '../../workspace/text/shown-text.ts';
+import { linkAt, linkTo, linkWords } from './link-edits.ts';
+import { addressAround } from './links.ts';
 
 export const linkFormAsked = StateEffect.define();
 export const askForLink = (view: EditorView): void => view.dispatch({ effects: linkFormAsked.of(null) });
@@ -14,10 +17,10 @@ const hrefOf = (typed: string): string | undefined =>
 
 export function linkForm(view: EditorView, close: () => void): TemplateResult {
   const { state } = view;
-  const url = linkAt(view)?.getChild('URL');
-  const address = url ? state.sliceDoc(url.from, url.to) : '';
+  const link = linkAt(view);
+  const address = (link && addressAround(state, link.from)) ?? '';
   const { from, to } = linkWords(state);
-  const words = state.sliceDoc(from, to).replace(/\\([^\w\s])/g, '$1');
+  const words = shownExcerpt(state.doc.toString(), { from, to });
   const write = (href: string, newWords?: string): void => {
     close();
     linkTo(view, href, 'input', newWords);
@@ -31,7 +34,7 @@ export function linkForm(view: EditorView, close: () => void): TemplateResult {
     if (href === undefined) {
       form.querySelector('input')?.setAttribute('aria-invalid', 'true');
       form.querySelector('[role=alert]')?.replaceChildren('Enter an address such as example.org');
-    } else write(href, text !== '' && text === words.trim() ? undefined : asText(text || typed));
+    } else write(href, text !== '' && text === words.trim() ? undefined : escapeWords(text || typed));
   };
   const key = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape') return;
@@ -61,9 +64,9 @@ export function linkForm(view: EditorView, close: () => void): TemplateResult {
     /></label>
     <div role="alert"></div>
     <p>
-      ${url ? html`<button type="button" @click=${() => write('')}>Remove link</button>` : nothing}
+      ${address ? html`<button type="button" @click=${() => write('')}>Remove link</button>` : nothing}
       <button type="button" @click=${close}>Cancel</button>
-      <button type="submit">${url ? 'Save' : 'Link'}</button>
+      <button type="submit">${address ? 'Save' : 'Link'}</button>
     </p>
   </form>`;
 }

@@ -9,7 +9,7 @@ import type { SyntaxNode } from '@lezer/common';
 import type { DocumentId } from '../../base/ids.ts';
 import { imageIdOf } from '../images/image-shelf.ts';
 import { safeHref } from '../../workspace/export/safe-href.ts';
-import { definitionsOf, targetOf } from './syntax/link-targets.ts';
+import { definitionsOf, targetOf } from '../../workspace/text/syntax/link-targets.ts';
 
 /** The address of a document of this space. */
 export const documentHref = Facet.define<(id: DocumentId) => string>();
@@ -17,7 +17,7 @@ export const documentHref = Facet.define<(id: DocumentId) => string>();
 const names = new Set(['Link', 'Image', 'Autolink', 'URL']);
 
 /** Where the link around `at` leads. A picture, or an address, among its words is that link. */
-function addressAround(state: EditorState, at: number): string | undefined {
+export function addressAround(state: EditorState, at: number): string | undefined {
   const slice = (from: number, to: number): string => state.sliceDoc(from, to);
   const tree = syntaxTree(state);
   let found: string | undefined;

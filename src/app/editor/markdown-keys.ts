@@ -51,7 +51,7 @@ const allowLeaving: Command = view => {
  * page: otherwise further typing would go to a button. Nor does it write a tab among words, where
  * Markdown has none and would turn a paragraph into code.
  */
-function tab(forward: boolean): Command {
+export function tab(forward: boolean): Command {
   return view => {
     const { state } = view;
     const { doc } = state;

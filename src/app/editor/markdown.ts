@@ -8,7 +8,14 @@
  * marks of a list stand to its left, so that wrapped lines align. Both are decorations of only the
  * visible part of the tree.
  */
-import { HighlightStyle, Language, syntaxHighlighting, syntaxTree } from '@codemirror/language';
+import {
+  defineLanguageFacet,
+  languageDataProp,
+  HighlightStyle,
+  Language,
+  syntaxHighlighting,
+  syntaxTree,
+} from '@codemirror/language';
 import {
   RangeSetBuilder,
   StateField,
@@ -25,12 +32,14 @@ import { InSight } from './in-sight.ts';
 import { rightToLeft } from './right-to-left.ts';
 import { markdownKeys } from './markdown-keys.ts';
 import { replaceText } from './replacements.ts';
-import { languageData, markdownParser } from './syntax/parser.ts';
+import { pageParser } from '../../workspace/text/syntax/parser.ts';
 import { markupFilter } from './markup/filter.ts';
 import { markupKeys } from './markup/keys.ts';
 import { boxOf } from './tasks.ts';
 
-export const language = new Language(languageData, markdownParser, [], 'markdown');
+const languageData = defineLanguageFacet();
+const parser = pageParser({ props: [languageDataProp.add({ Document: languageData })] });
+export const language = new Language(languageData, parser, [], 'markdown');
 
 /** The line sets sizes (below): if a span grew, it would push its line apart. */
 const highlight = HighlightStyle.define([
@@ -105,7 +114,7 @@ function decorate(view: EditorView): DecorationSet {
               node.from,
               // Includes the space, so that it is not struck through.
               doc.sliceString(node.to, node.to + 1) === ' ' ? node.to + 1 : node.to,
-              boxOf(view.state.sliceDoc(node.from, node.to)),
+              boxOf(view.state.sliceDoc(node.from, doc.lineAt(node.from).to)),
             ),
           );
       },

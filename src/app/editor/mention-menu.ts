@@ -1,5 +1,6 @@
 /** `@` at the beginning of a word suggests people. */
 import type { Extension } from '@codemirror/state';
+import { escapeWords } from '../../space/pages/escape.ts';
 import type { MentionChoice } from '../people/mention-choices.ts';
 import { menuSource } from './caret-menu.ts';
 
@@ -8,5 +9,6 @@ export const mentionMenu = (people: (typed: string) => readonly MentionChoice[])
     opening: '@',
     opensAfter: line => !/[\p{L}\p{N}]@$/u.test(line),
     name: 'People',
-    choices: (_state, typed) => people(typed),
+    choices: (_state, typed) =>
+      people(typed).map(choice => ({ ...choice, insert: escapeWords(choice.insert) })),
   });

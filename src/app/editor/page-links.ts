@@ -6,10 +6,10 @@
 import { Facet, StateEffect, StateField, type EditorState, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
 import type { DocumentId } from '../../base/ids.ts';
+import { escapeWords } from '../../space/pages/escape.ts';
 import { addressOf } from '../images/image-shelf.ts';
 import { menuSource, type Choice } from './caret-menu.ts';
 import { side } from './theme.ts';
-import { asText } from './link-edits.ts';
 
 export interface LinkedDocument {
   readonly documentId: DocumentId;
@@ -34,7 +34,7 @@ function choices(state: EditorState, typed: string): Choice[] {
     .slice(0, choicesMax)
     .map(({ documentId, shown }) => ({
       label: shown,
-      insert: `[${asText(shown)}](${addressOf(documentId)})`,
+      insert: `[${escapeWords(shown)}](${addressOf(documentId)})`,
     }));
 }
 

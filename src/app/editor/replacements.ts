@@ -14,6 +14,8 @@ import { Decoration, type WidgetType } from '@codemirror/view';
 
 const hidden = Decoration.replace({});
 
+export const isHidden = (decoration: Decoration): boolean => decoration === hidden;
+
 /** For plugins: shows `widget`, or nothing, instead of the text between any two places. */
 export function replaceText(doc: Text, from: number, to: number, widget?: WidgetType): Range<Decoration>[] {
   const [start, end] = [Math.max(0, from), Math.min(to, doc.length)];

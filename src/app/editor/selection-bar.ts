@@ -18,7 +18,7 @@ class Bar {
   /** The person types an address. */
   #isLinking = false;
   #isPressed = false;
-  #isLinkClicked = false;
+  #isAtLink = false;
   readonly #ended = new AbortController();
 
   constructor(view: EditorView) {
@@ -45,9 +45,9 @@ class Bar {
     this.#draw();
   }
   update({ selectionSet, focusChanged, docChanged, geometryChanged, transactions }: ViewUpdate): void {
-    if (selectionSet)
-      this.#isLinkClicked =
-        transactions.some(one => one.isUserEvent('select.pointer')) && linkAt(this.#view) !== undefined;
+    if (selectionSet || docChanged)
+      this.#isAtLink =
+        transactions.some(one => one.isUserEvent('select')) && linkAt(this.#view) !== undefined;
     if (transactions.some(({ effects }) => effects.some(effect => effect.is(linkFormAsked))))
       queueMicrotask(() => this.#beginLinking());
     else if (selectionSet || focusChanged || docChanged || geometryChanged) this.#draw();
@@ -72,7 +72,7 @@ class Bar {
     const isWanted =
       touchScreen.matches ||
       caretCell(state) !== undefined ||
-      (!this.#isPressed && (!state.selection.main.empty || this.#isLinkClicked));
+      (!this.#isPressed && (!state.selection.main.empty || this.#isAtLink));
     return isWanted && contentDOM.contains(root.activeElement);
   }
 

@@ -1,30 +1,36 @@
 /** Ties an editor's tables to their labels in the page: edits write them, and order and caret follow them. */
 import { Transaction, type EditorState, type Extension } from '@codemirror/state';
-import { EditorView } from '@codemirror/view';
+import type { EditorView } from '@codemirror/view';
 import { opKey, type OpId } from '../../crdt/context.ts';
 import { reportTo } from '../../space/codemirror/binding.ts';
 import { changesForPage, heldOf, pagePlace, shownPlace } from '../../space/codemirror/held-changes.ts';
 import { widgetMoved } from '../../space/codemirror/remote-cursors.ts';
 import { undoOf } from '../../space/codemirror/undo.ts';
+import { markOverwritten } from '../../space/pages/conflicts.ts';
 import { cellKey, labelsOf, pipesOf, placeOfCharacter } from '../../space/tables/labels.ts';
-import { ordered, tableOrders, type TableOrder } from '../../space/tables/order.ts';
+import { tableOrders, type TableOrder } from '../../space/tables/order.ts';
 import type { PageSession } from '../session/document-session.ts';
 import { editMarkdown, editTable, mayTouchTable } from '../tables/editing.ts';
 import { revertEdit } from '../tables/undo.ts';
 import { caretCell, cellAt, ordersField, setOrders } from './preview/tables.ts';
+import { overwrittenBy } from './shown.ts';
 import { isBlankRow, textOfCell, type Cell } from './table-cells.ts';
 import { leaveTable, structural } from './table-edits.ts';
 
-/** False if the transaction has nothing to do with a table's structure. */
+/** False if the transaction has nothing to do with a table's structure, and settles no competing value. */
 export function writeStructure(page: PageSession, transaction: Transaction): boolean {
   const command = transaction.annotation(structural);
-  if (command === undefined && (!transaction.docChanged || transaction.isUserEvent('input.type.cell')))
-    return false;
+  const overwritten = overwrittenBy(transaction);
+  const isOrdinary = command === undefined && overwritten.length === 0;
+  if (isOrdinary && (!transaction.docChanged || transaction.isUserEvent('input.type.cell'))) return false;
   const changes = changesForPage(transaction);
-  if (command === undefined && !mayTouchTable(page.crdt(), changes)) return false;
-  const isApart = command !== undefined || transaction.isUserEvent('input.paste');
+  const isApart =
+    command !== undefined || ['input.paste', 'input.replace'].some(event => transaction.isUserEvent(event));
+  if (isOrdinary && !transaction.isUserEvent('input.replace') && !mayTouchTable(page.crdt(), changes))
+    return false;
   page.transact(edit => {
     if (isApart) edit.closeGroup();
+    markOverwritten(edit, overwritten);
     if (command === undefined) editMarkdown(edit, changes);
     else {
       const { from, placement } = command;
@@ -138,14 +144,8 @@ export function dispatchTo(
   };
 }
 
-/** Undo, the tables' first order, and copying in that order. */
+/** Undo, and the tables' first order. */
 export const tablesOf = (page: PageSession): Extension => [
   undoOf(page, which => page.transact(edit => revertEdit(edit, which), true)),
   ordersField.init(state => ordersOf(page, state)),
-  EditorView.clipboardOutputFilter.of((text, state) =>
-    ordered(
-      text,
-      state.field(ordersField).map(order => ({ ...order, from: order.from - state.selection.main.from })),
-    ),
-  ),
 ];

@@ -12,6 +12,7 @@ import {
   type TransactionSpec,
 } from '@codemirror/state';
 import type { Axis } from '../../space/tables/labels.ts';
+import { shownInline } from '../../workspace/text/shown-text.ts';
 import type { Placement } from '../tables/editing.ts';
 import { nodeAround } from './markup/complete-edit.ts';
 import { cellsIn, pipesIn, rowLine, storedCell, textOfCell, type Cell, type Table } from './table-cells.ts';
@@ -83,10 +84,14 @@ export function completeTable(state: EditorState, cell: Cell): TransactionSpec {
 }
 
 export function goTo(state: EditorState, cell: Cell): TransactionSpec {
-  const anchor = textOfCell(state.doc, cell)?.to;
-  return anchor === undefined
-    ? completeTable(state, cell)
-    : { selection: { anchor }, userEvent: 'input.table' };
+  const range = textOfCell(state.doc, cell);
+  if (range === undefined) return completeTable(state, cell);
+  // Typing goes on in the last word's emphasis, but behind a link or code.
+  const end = range.from + (shownInline(state.sliceDoc(range.from, range.to)).pieces.at(-1)?.to ?? 0);
+  return {
+    selection: { anchor: /^[*_~]+$/.test(state.sliceDoc(end, range.to)) ? end : range.to },
+    userEvent: 'input.table',
+  };
 }
 
 /** `pipe` gives the position of a stored column's opening pipe. */

@@ -4,22 +4,32 @@
  * at once, both are ticked.
  */
 import { WidgetType, type Command, type EditorView } from '@codemirror/view';
+import { shownInline } from '../../workspace/text/shown-text.ts';
 
 class Box extends WidgetType {
   readonly checked: boolean;
-  constructor(checked: boolean) {
+  /** The task's Markdown. */
+  readonly words: string;
+
+  constructor(checked: boolean, words: string) {
     super();
+    this.words = words;
     this.checked = checked;
   }
   override eq(other: Box): boolean {
-    return other.checked === this.checked;
+    return other.checked === this.checked && other.words === this.words;
+  }
+
+  override updateDOM(box: HTMLInputElement): boolean {
+    box.checked = this.checked;
+    box.ariaLabel = shownInline(this.words).text.trim() || 'Empty task';
+    return true;
   }
   override toDOM(view: EditorView): HTMLElement {
     const box = document.createElement('input');
     box.type = 'checkbox';
     box.className = 'md-box';
-    box.checked = this.checked;
-    box.setAttribute('aria-label', 'Done');
+    this.updateDOM(box);
     // The caret stays where it is.
     box.addEventListener('mousedown', event => event.preventDefault());
     box.addEventListener('change', () => toggleAt(view, view.posAtDOM(box)));
@@ -29,8 +39,6 @@ class Box extends WidgetType {
     return true;
   }
 }
-
-const boxes = { open: new Box(false), done: new Box(true) };
 
 /** `at`: the place of `[`. */
 function toggleAt(view: EditorView, at: number): void {
@@ -48,9 +56,9 @@ const toggleHere: Command = view => {
   return true;
 };
 
-/** What is shown instead of a task's mark, `text`. */
+/** What is shown instead of a task's mark. `text`: its line from that mark on. */
 export function boxOf(text: string): WidgetType {
-  return text === '[ ]' ? boxes.open : boxes.done;
+  return new Box(!text.startsWith('[ ]'), text.slice(3));
 }
 
 export const taskKeys = [{ key: 'Mod-Enter', run: toggleHere }];

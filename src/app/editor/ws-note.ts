@@ -8,7 +8,7 @@ import { css, LitElement } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { boundTo, showFrom } from '../../space/codemirror/binding.ts';
 import { remoteCursors } from '../../space/codemirror/remote-cursors.ts';
-import { openConflicts } from '../../workspace/model/conflicts.ts';
+import { openConflicts } from '../../space/pages/conflicts.ts';
 import { dispatchTo, tablesOf } from './table-binding.ts';
 import type { Attaching } from '../attachments/entrance.ts';
 import type { Note } from '../../workspace/model/notes.ts';

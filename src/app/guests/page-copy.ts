@@ -7,7 +7,7 @@ import type { PageNode } from '../../guests/view.ts';
 import { safeHref } from '../../workspace/export/safe-href.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { exportedMarkdown } from '../../workspace/model/shown-markdown.ts';
+import { exportedMarkdown } from '../../space/pages/shown-markdown.ts';
 
 function nodesOf({ childNodes }: Node): PageNode[] {
   return [...childNodes].flatMap((node): PageNode[] => {

@@ -4,6 +4,7 @@
  */
 import { parse } from 'yaml';
 import { frontMatterEnd } from '../../workspace/model/front-matter.ts';
+import { shownText } from '../../workspace/text/shown-text.ts';
 import { textsOf, valuesOf } from '../documents/json-values.ts';
 
 /** Longer than any list of names and tags. */
@@ -66,5 +67,5 @@ function logseqProperties(text: string): FrontMatter {
 export function namesOfPage(text: string): readonly string[] {
   const { end, title, aliases } = frontMatterOf(text);
   const [, heading = ''] = /^(?:- )?#{1,6} +(.{1,400})$/m.exec(text.slice(end, end + unitsMax)) ?? [];
-  return [title, ...aliases, heading, heading.replace(/\]\([^()]*\)|[*`[\]]/g, '')];
+  return [title, ...aliases, heading, shownText(`# ${heading}`, { labels: 'all' }).text];
 }

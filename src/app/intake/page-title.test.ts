@@ -4,7 +4,7 @@ import { pageTitle } from './page-title.ts';
 test.each([
   ['its heading', '# The lake\n\nWater', 'Lake.md', ''],
   ['its heading, underlined', 'The lake\n===\n\nWater', 'Lake.md', ''],
-  ['its heading below badges', '<!-- a -->\n[![b](b.svg)](b)\n\n# tool\n', 'README.md', 'tool'],
+  ['its heading below badges', '<div>a</div>\n[![b](b.svg)](b)\n\n# tool\n', 'README.md', 'tool'],
   ['its file, where it begins with a part', '## Shore\n\nWater', 'Lake.md', 'Lake'],
   ['its file, where it begins with words', 'Water', 'Lake.md', 'Lake'],
   ['its file, where it has nothing', '', 'Lake.md', 'Lake'],

@@ -3,6 +3,7 @@
  * before the first page is written, because a page may link to one that comes after it.
  */
 import { newDocumentId, type DocumentId } from '../../base/ids.ts';
+import { escapeWords } from '../../space/pages/escape.ts';
 import { cleanPath, isBeside, titleOfFile } from '../documents/file-names.ts';
 import type {
   Brought,
@@ -127,7 +128,7 @@ export class Parcel {
     const folder = first.split('/').at(-2);
     const title = paths.length === 1 || folder === undefined ? titleOfFile(first) : folder;
     const pieces = paths.sort(order.compare).flatMap(path => {
-      const words = titleOfFile(path).replace(/[\\`*_~[\]<]/g, '\\$&');
+      const words = escapeWords(titleOfFile(path));
       return [{ source: path, words, instead: words }, '\n\n'];
     });
     const content = { kind: 'page', pieces, start: 0 } as const;

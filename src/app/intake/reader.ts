@@ -1,4 +1,5 @@
 /** Reads one file into the documents that it holds. Their links are resolved later, by `Parcel`. */
+import { asTyped } from '../../workspace/text/stored-text.ts';
 import { pictureAddress } from '../clipboard/clip.ts';
 import { readExported } from '../documents/exported-data.ts';
 import { titleOfFile } from '../documents/file-names.ts';
@@ -80,7 +81,9 @@ export class Reader {
     if (this.#options.asList === true) return [listOf(decoded, listOfText(text))];
     if (exportedAt === undefined && isKanban(text))
       return [{ ...decoded, title: title || titleOfFile(path), ...readKanban(text) }];
-    return [pageOf(decoded, (member.frontMatter ?? '') + text)];
+    // A Markdown file means what Markdown says. A text file was typed without it in mind.
+    const markdown = /\.te?xt$/i.test(path) ? asTyped(text) : text;
+    return [pageOf(decoded, (member.frontMatter ?? '') + markdown)];
   }
 
   async #decode({ path, kind }: Readable, bytes: Uint8Array): Promise<{ text: string; isDamaged: boolean }> {

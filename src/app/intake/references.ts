@@ -10,6 +10,7 @@
 import type { SyntaxNode } from '@lezer/common';
 import { parser, type MarkdownConfig } from '@lezer/markdown';
 import type { DocumentId } from '../../base/ids.ts';
+import { escapeWords } from '../../space/pages/escape.ts';
 import { pictureAddress } from '../clipboard/clip.ts';
 import { isBeside } from '../documents/file-names.ts';
 import type { Piece } from '../documents/incoming.ts';
@@ -126,7 +127,6 @@ function joined(pieces: readonly Piece[]): readonly Piece[] {
 const linkInHtml = /\[([^[\]\n]{0,500})\]\(([^()\s]+)\)/g;
 
 const labelOf = (text: string): string => text.slice(1, -1).trim().replace(/\s+/g, ' ').toLowerCase();
-const escaped = (words: string): string => words.replace(/[\\`*_~[\]<]/g, '\\$&');
 
 class References {
   readonly #text: string;
@@ -263,20 +263,20 @@ class References {
     }
     const said = words?.trim() ?? '';
     if ('file' in target) {
-      this.#attach(node, target.file, escaped(said || file.trim()));
+      this.#attach(node, target.file, escapeWords(said || file.trim()));
       return;
     }
     if ('picture' in target) {
       // Behind the line may be its width.
       const shown = said === '' || /^\d+(?:x\d+)?$/.test(said) ? file.replace(/^.*\/|\.\w+$/g, '') : said;
-      this.#show(node, target.picture, escaped(shown));
+      this.#show(node, target.picture, escapeWords(shown));
       return;
     }
     const shown = said || (part === undefined ? file : `${file} > ${part}`);
     this.#edits.push({
       from: node.from,
       to: node.to,
-      insert: `[${escaped(shown.trim())}](peerloom:${target.documentId})`,
+      insert: `[${escapeWords(shown.trim())}](peerloom:${target.documentId})`,
     });
   }
 
@@ -302,7 +302,7 @@ class References {
       const target = source === '' ? undefined : this.#linked(source, '');
       const from = node.from + match.index;
       if (target !== undefined && 'picture' in target)
-        this.#show({ from, to: from + tag.length }, target.picture, escaped(valueOf('alt')));
+        this.#show({ from, to: from + tag.length }, target.picture, escapeWords(valueOf('alt')));
       else if (source !== '' && isBeside(source)) this.#lost++;
     }
   }

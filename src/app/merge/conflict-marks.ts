@@ -2,12 +2,12 @@
 import { StateEffect, StateField, type EditorState, type Range } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
 import { shownStretch } from '../../space/codemirror/held-changes.ts';
-import { isDrawable } from '../../workspace/model/conflicts.ts';
-import { deletedVersion } from '../../workspace/model/shown-markdown.ts';
+import { isDrawable, deletedVersion, versionsBehind } from '../../space/pages/conflicts.ts';
 import { cellMarks, type CellMark } from '../editor/preview/cell-marks.ts';
 import { cellAt } from '../editor/preview/tables.ts';
 import { touchedRanges } from '../editor/preview/touch.ts';
 import { replaceText } from '../editor/replacements.ts';
+import { drawnVersions } from '../editor/shown.ts';
 import { versionTexts, type Conflict } from './conflicts.ts';
 import { inlineOf } from './formatted.ts';
 import { words } from './words.ts';
@@ -94,6 +94,9 @@ const marks = StateField.define<readonly Mark[]>({
         state.field(field).flatMap(mark => decorationsOf(state, mark)),
         true,
       ),
+    ),
+    drawnVersions.from(field, all =>
+      all.filter(({ isSplice }) => !isSplice).map(mark => ({ ...mark, markdown: versionsBehind(mark) })),
     ),
     cellMarks.compute([field], state => state.field(field).map(mark => inCell(state, mark))),
   ],

@@ -1,4 +1,4 @@
-/** Records and settles competing versions (src/workspace/model/conflicts.ts). */
+/** Records and settles competing versions (src/space/pages/conflicts.ts). */
 import type { DeviceId, DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import { placeOfCharacter } from '../../space/tables/labels.ts';
@@ -10,7 +10,7 @@ import {
   versionTexts,
   type Conflict,
   type ConflictVersion,
-} from '../../workspace/model/conflicts.ts';
+} from '../../space/pages/conflicts.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { recordRestores } from '../tables/duplicates.ts';
 import { tidyPage } from '../tables/tidying.ts';

@@ -1,6 +1,8 @@
 /** Pieces of a page as Review shows them: formatted, and never as Markdown. */
 import { orderedLine } from '../../space/tables/order.ts';
+import { shownText } from '../../workspace/text/shown-text.ts';
 import { language } from '../editor/markdown.ts';
+import { prefixOf } from '../editor/markup/layout.ts';
 import { appendInline } from '../editor/preview/inline.ts';
 import { cellsIn, isDelimiterRow, textsIn } from '../editor/table-cells.ts';
 import { highlight, highlighted } from './highlight.ts';
@@ -19,15 +21,16 @@ export function inlineOf(markdown: string): HTMLElement {
   return span;
 }
 
-/** Replaces the marks of lines and tables by what they show. */
-export const withoutBlockMarks = (markdown: string): string =>
-  markdown
-    .replace(/^(?:> ?)*(?:#{1,6} )?/gm, '')
-    .replace(/^ *[-*+] (?:\[([ xX])\] )?/gm, (_, box) =>
-      box === undefined ? '• ' : box === ' ' ? '☐ ' : '☑ ',
-    )
-    .replace(/^\|[ :|-]*-[ :|-]*$\n?|^\| | \|$/gm, '')
-    .replace(/(?<!\\)\|/g, '·');
+/** Consecutive pieces of Markdown, each with what it shows when they are read together. */
+export function shownPieces<Part extends { readonly text: string }>(parts: readonly Part[]): Part[] {
+  const shown = shownText(parts.map(({ text }) => text).join(''), { hasMarkers: true, isExcerpt: true });
+  let at = 0;
+  return parts.map(part => {
+    const from = shown.toShown(at);
+    at += part.text.length;
+    return { ...part, text: shown.text.slice(from, shown.toShown(at)).replaceAll('\t', ' · ') };
+  });
+}
 
 /** The line or table row around `[from, to)` as it would read with `version` there, which is highlighted. */
 export function versionInPlace(
@@ -44,7 +47,9 @@ export function versionInPlace(
   if (!isDelimiterRow(rows[1] ?? '') || cellsIn(line).length < 2) {
     // Competing addresses of a link have to be visible.
     const shown = /\]\([^)]*$/.test(before) ? line.replace(/\[([^\]]*)\]\(/g, '$1 (') : line;
-    return highlight(inlineOf(withoutBlockMarks(shown)), 'ins');
+    const prefix = prefixOf(shown);
+    const marker = shownText(prefix.trimStart(), { hasMarkers: true }).text;
+    return highlight(inlineOf(marker + shown.slice(prefix.length)), 'ins');
   }
   const table = document.createElement('table');
   for (const [tag, cells] of [

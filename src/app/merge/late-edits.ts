@@ -3,6 +3,7 @@ import type { DeviceId } from '../../base/ids.ts';
 import { lateEditsOf, type LateEdit } from '../../space/locks/late-edits.ts';
 import { LogReader } from '../../space/reading/log-reader.ts';
 import { addToReview, closeEntry, readReview, type ReviewEntry } from '../../workspace/model/review.ts';
+import { shownExcerpt } from '../../workspace/text/shown-text.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { takeBack } from '../tables/undo.ts';
 
@@ -21,7 +22,13 @@ async function read(session: SpaceSession, device: DeviceId): Promise<LateEdit[]
 const prefixOf = (device: DeviceId, { documentId }: LateEdit): string => `late/${device}/${documentId}/`;
 
 function lineOf(words: readonly string[]): string {
-  const letters = Array.from([...new Set(words)].join(' · ').replace(/\s+/g, ' ').trim());
+  const letters = Array.from(
+    [...new Set(words)]
+      .map(markdown => shownExcerpt(markdown))
+      .join(' · ')
+      .replace(/\s+/g, ' ')
+      .trim(),
+  );
   return letters.slice(0, shownMax).join('') + (letters.length > shownMax ? '…' : '');
 }
 

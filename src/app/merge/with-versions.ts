@@ -1,7 +1,7 @@
 /** A page for reading or paper, with its competing versions highlighted. */
 import type { PageSession } from '../session/document-session.ts';
-import { shownMarkdown, type ShownMarkdown } from '../../workspace/model/shown-markdown.ts';
-import { openConflicts } from '../../workspace/model/conflicts.ts';
+import { shownMarkdown, type ShownMarkdown } from '../../space/pages/shown-markdown.ts';
+import { openConflicts } from '../../space/pages/conflicts.ts';
 import { highlight, highlighted } from './highlight.ts';
 import { words } from './words.ts';
 

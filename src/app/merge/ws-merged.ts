@@ -40,7 +40,7 @@ import { styles } from './ws-merged.styles.ts';
 import { closeOnBack } from '../../ui/back.ts';
 import type { DocumentsView } from '../documents/documents-controller.ts';
 import { isNoteOf } from '../../workspace/model/note-ids.ts';
-import { storedConflicts } from '../../workspace/model/conflicts.ts';
+import { storedConflicts } from '../../space/pages/conflicts.ts';
 import { readReview, type ReviewEntry } from '../../workspace/model/review.ts';
 import { entriesFor } from './open-entries.ts';
 import { sentenceOf } from './ws-review-list.ts';
@@ -48,7 +48,7 @@ import { conflictItem } from './conflict-list.ts';
 import { markConflicts } from './conflict-marks.ts';
 import { openConflicts, resolveConflict, type Conflict } from './conflicts.ts';
 import { takeBack } from '../tables/undo.ts';
-import { withoutBlockMarks } from './formatted.ts';
+import { shownPieces } from './formatted.ts';
 import { keepOffTypedLine } from '../../ui/typing.ts';
 import { ExpiryController } from '../status/expiry-controller.ts';
 
@@ -464,7 +464,7 @@ export class WsMerged extends LitElement {
     if (page === undefined) return nothing;
     const isKept = this.kept.has(place.key);
     const isOpen = !isKept && [...place.sides.values()].every(edit => stands(edit, page));
-    const pieces = piecesOf(place, page, isOpen);
+    const pieces = shownPieces(piecesOf(place, page, isOpen));
     const text = pieces.every(({ text }) => text.trim() === '')
       ? html`<em>${words.nothingHere}</em>`
       : pieces.map(piece => this.#piece(piece, place));
@@ -483,8 +483,7 @@ export class WsMerged extends LitElement {
     return said === undefined ? button : html`<p class="said">${said} ${button}</p>`;
   }
 
-  #piece({ type, text: markdown }: MergePiece, { other }: Place): TemplateResult | string {
-    const text = withoutBlockMarks(markdown);
+  #piece({ type, text }: MergePiece, { other }: Place): TemplateResult | string {
     const { merge, session } = this;
     switch (type) {
       case 'kept':

@@ -6,6 +6,7 @@ import { pathOf, type EditEntry } from '../../crdt/document/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import { mentionsOf } from '../../ui/mentions.ts';
 import { keyOf } from '../../ui/values.ts';
+import { shownText } from '../../workspace/text/shown-text.ts';
 import { readThreads } from '../comments/comments.ts';
 import { boardTree, cardReader, type Card } from '../../workspace/model/board.ts';
 import { cardCommentsMap, decodeCardComment, readComments } from '../../workspace/model/card-comments.ts';
@@ -217,19 +218,25 @@ export class Finder {
   /** A page or a card's note. A mention is known by the id of its `@`, so edits around it do not repeat it. */
   inText(textId: DocumentId, wallMs: number, documents: readonly CatalogueEntry[]): NewsEntry[] {
     const page = this.#session.pageOf(textId);
-    const text = page.text();
-    return this.#mentions(text).flatMap((at): NewsEntry[] => {
-      const { id } = page.anchorOf(at, at + 1).start;
-      const by = id === null ? undefined : this.#session.replica?.deviceOf(id.replicaId);
-      if (id === null || this.isOwn(by)) return [];
-      const [line = ''] = excerpt(text.slice(Math.max(text.lastIndexOf('\n', at) + 1, at - 60))).split('\n');
-      const mention = { id: keyOf(id), type: 'mention', by, wallMs, text: line } as const;
-      const board = documents.find(({ documentId }) => isNoteOf(textId, documentId))?.documentId;
-      if (board === undefined) return [{ ...mention, documentId: textId, key: '', at }];
-      const cards = [...this.#session.valuesOf(board).document.tree(boardTree).walk()];
-      const card = cards.find(one => noteIdOf(board, one.id) === textId);
-      return card ? [{ ...mention, documentId: board, key: keyOf(card.id) }] : [];
-    });
+    return mentionedLines(page.text())
+      .flatMap(({ from, shown }) =>
+        this.#mentions(shown.text).map(offset => ({
+          at: from + shown.toStored(offset, offset + 1).from,
+          line: excerpt(shown.text.slice(Math.max(0, offset - 60))),
+        })),
+      )
+      .flatMap(({ at, line }): NewsEntry[] => {
+        const { id } = page.anchorOf(at, at + 1).start;
+        const by = id === null ? undefined : this.#session.replica?.deviceOf(id.replicaId);
+        if (id === null || this.isOwn(by)) return [];
+
+        const mention = { id: keyOf(id), type: 'mention', by, wallMs, text: line } as const;
+        const board = documents.find(({ documentId }) => isNoteOf(textId, documentId))?.documentId;
+        if (board === undefined) return [{ ...mention, documentId: textId, key: '', at }];
+        const cards = [...this.#session.valuesOf(board).document.tree(boardTree).walk()];
+        const card = cards.find(one => noteIdOf(board, one.id) === textId);
+        return card ? [{ ...mention, documentId: board, key: keyOf(card.id) }] : [];
+      });
   }
 
   /** The group's answers to this device's requests. `askedMs`: when each was made. */
@@ -265,3 +272,10 @@ export function located(session: SpaceSession, entry: NewsEntry): NewsEntry {
   const card = id && followMoves(session, { documentId: entry.documentId, id });
   return card ? { ...entry, documentId: card.documentId, key: keyOf(card.id) } : entry;
 }
+
+/** Only these lines are parsed, since a page is searched after each change. */
+const mentionedLines = (markdown: string) =>
+  [...markdown.matchAll(/^[^@\n]*@.*/gm)].map(({ index, 0: line }) => ({
+    from: index + line.search(/\S/),
+    shown: shownText(line.trimStart(), { isExcerpt: true }),
+  }));

@@ -7,8 +7,8 @@ import type { SyntaxNode } from '@lezer/common';
 import { language } from '../editor/markdown.ts';
 import { appendInline, appendLines, noteSign, type Source } from '../editor/preview/inline.ts';
 import { tableElement } from '../editor/preview/table-dom.ts';
-import { footnoteName } from '../editor/syntax/footnotes.ts';
-import { definitionsOf } from '../editor/syntax/link-targets.ts';
+import { footnoteName } from '../../workspace/text/syntax/footnotes.ts';
+import { definitionsOf } from '../../workspace/text/syntax/link-targets.ts';
 
 export interface Block {
   /** Where its text begins. */
@@ -72,7 +72,7 @@ function make(node: SyntaxNode, making: Making): HTMLElement | undefined {
     case 'CodeBlock': {
       const box = document.createElement('pre');
       const code = document.createElement('code');
-      code.append(codeOf(node, text));
+      code.append(codeOf(node, text).replaceAll('\r', ''));
       box.append(code);
       return box;
     }
@@ -155,7 +155,7 @@ function hasGaps(list: SyntaxNode, text: string): boolean {
     for (let child = node.firstChild; child !== null; child = child.nextSibling) {
       let next = child.nextSibling;
       while (next?.name === 'QuoteMark') next = next.nextSibling;
-      if (next !== null && child.name !== 'ListMark' && /\n[ \t>]*\n/.test(text.slice(child.to, next.from)))
+      if (next !== null && child.name !== 'ListMark' && /\n[ \t\r>]*\n/.test(text.slice(child.to, next.from)))
         return true;
       if (node === list && parts(child)) return true;
     }

@@ -9,14 +9,13 @@
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { load, preload } from '../chunks.ts';
+import { afterOpening, load, preload } from '../chunks.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { EditorView } from '@codemirror/view';
 import type { PageEditor } from '../editor/editor.ts';
 import type { ImageShelf } from '../images/image-shelf.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
-import { afterFirstPicture } from '../../ui/after-frame.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { PageNotes } from './page-notes.ts';
 import { writtenBy } from './written-by.ts';
@@ -101,6 +100,16 @@ export class WsPage extends LitElement {
     return this.reading !== undefined;
   }
 
+  /** Copies the selection, or else the whole page. */
+  copyMarkdown(): void {
+    if (this.#open === undefined) return;
+    navigator.clipboard.writeText(this.#open.markdown()).then(
+      () => tell(this, 'remark-made', 'Copied as Markdown.'),
+      () =>
+        tell(this, 'remark-made', 'The browser did not allow copying. Export the page as Markdown instead.'),
+    );
+  }
+
   /** Searches the whole page. */
   async find(): Promise<void> {
     const { openFind } = await load.find();
@@ -177,7 +186,7 @@ export class WsPage extends LitElement {
       this.#wantsFocus = false;
       if (this.#wantsPlace !== undefined) this.#open.reveal(...this.#wantsPlace);
       this.#wantsPlace = undefined;
-      afterFirstPicture(() => void this.#aid(opening));
+      afterOpening(() => void this.#aid(opening));
     } catch (error) {
       if (opening === this.#opening) this.editor = 'failed';
       console.error(error);

@@ -38,6 +38,8 @@ export type Arrival =
       readonly space: Promise<Gathered>;
       /** Resolves when another tab keeps the space's store from being opened. */
       readonly blocked: Promise<void>;
+      /** Resolves when a guest's first requests to the server have been made. */
+      readonly underWay: Promise<void>;
     };
 
 export function arrive(): Arrival {
@@ -71,10 +73,12 @@ function arrivalOf(route: Route | undefined, invitation: string | undefined): Ar
   if (missing.length > 0) return { type: 'unsupported', missing, link };
   let block = (): void => undefined;
   const blocked = new Promise<void>(resolve => (block = resolve));
-  const space = gather({ invited, named, route, blocked: block });
+  let setOff = (): void => undefined;
+  const underWay = new Promise<void>(resolve => (setOff = resolve));
+  const space = gather({ invited, named, route, blocked: block, underWay: setOff });
   // start.ts notices the failure and reports it.
   space.catch(() => undefined);
-  return { type: 'opening', route, isGuest: invited !== undefined, link, space, blocked };
+  return { type: 'opening', route, isGuest: invited !== undefined, link, space, blocked, underWay };
 }
 
 /**

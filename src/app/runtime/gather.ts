@@ -18,6 +18,10 @@ import { load } from '../chunks.ts';
 import { isRouteOf, type Route } from '../session/route.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import type { LocksChunk } from '../../space/runtime/platform.ts';
+import { mailboxKeysOf } from '../../mailbox/keys.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { requestOf } from '../../space/web/mailbox-http.ts';
+import { EarlyMailbox } from './early-mailbox.ts';
 import { EarlySockets } from './early-sockets.ts';
 import { firstProfile } from '../people/first-profile.ts';
 import type { PeopleContext } from './local-people.ts';
@@ -60,6 +64,8 @@ export interface Gathered extends OwnSide {
   /** The person came by an invitation. */
   readonly isGuest: boolean;
   readonly meeting: Meeting;
+  /** For a guest who is new to the space. */
+  readonly earlyMailbox: EarlyMailbox | undefined;
   readonly slot: Slot;
   readonly store: IndexedDbStore;
   readonly stored: StoredSpace;
@@ -73,6 +79,8 @@ export interface GatherOptions {
   readonly route: Route | undefined;
   /** Another tab keeps the store open in an older version, and opening has to wait for it. */
   readonly blocked: () => void;
+  /** A guest's first requests to the server have been made. */
+  readonly underWay: () => void;
 }
 
 /**
@@ -89,7 +97,7 @@ export async function gather(options: GatherOptions): Promise<Gathered> {
   }
 }
 
-async function gatherAll({ invited, named, route, blocked }: GatherOptions): Promise<Gathered> {
+async function gatherAll({ invited, named, route, blocked, underWay }: GatherOptions): Promise<Gathered> {
   const isGuest = invited !== undefined;
   const sockets = new EarlySockets();
   const goesAhead = isGuest && navigator.onLine;
@@ -100,6 +108,7 @@ async function gatherAll({ invited, named, route, blocked }: GatherOptions): Pro
     // The browser asks for a module at the end of the turn.
     await Promise.resolve();
   }
+  const knownIds = keptAside().map(({ spaceId }) => spaceId);
   const opening = ProfileStore.open();
   // If this fails before the keys are here, the code below notices.
   opening.catch(() => undefined);
@@ -116,17 +125,26 @@ async function gatherAll({ invited, named, route, blocked }: GatherOptions): Pro
   const early = known && 'spaceId' in known ? openDisk({ spaceId: known.spaceId }) : undefined;
   early?.catch(() => undefined);
   const { spaceKeys, locks, ...first } = await keysFor(known, opening, made);
+  const earlyMailbox =
+    goesAhead && !knownIds.includes(spaceKeys.spaceId) ? lookIntoMailbox(spaceKeys) : undefined;
+  underWay();
   const disk = early ?? openDisk({ spaceId: spaceKeys.spaceId, ...first });
   // The disk is at work by now.
   const meeting = new Meeting(spaceKeys, sockets, goesAhead, pageServers(named));
   try {
     const [[own, kept, meetings]] = await Promise.all([disk, goesAhead ? meeting.goAhead() : undefined]);
-    return { locks, spaceKeys, isGuest, meeting, meetings, ...own, ...kept };
+    return { locks, spaceKeys, isGuest, meeting, earlyMailbox, meetings, ...own, ...kept };
   } catch (error) {
     // Nobody is to wait for somebody who never comes.
     meeting.close();
     throw error;
   }
+}
+
+function lookIntoMailbox({ storage }: SpaceKeys): EarlyMailbox | undefined {
+  const [server] = pageServers();
+  const { token } = mailboxKeysOf(nobleCrypto, storage);
+  return server === undefined ? undefined : new EarlyMailbox(server, token, requestOf);
 }
 
 /** The keys under which a space opens; without `known`, a new one. `secret`: for the device to keep. */

@@ -29,7 +29,7 @@ import { countedInChanges } from '../history/written.ts';
 import { MergeWatch } from '../merge/merge-watch.ts';
 import { mergeOf, mergedPages } from './merged.ts';
 import { NetworkLevers } from './network-levers.ts';
-import { load, whenLoaded } from '../chunks.ts';
+import { lineIsFree, load, whenLoaded } from '../chunks.ts';
 import { Seen } from './seen.ts';
 import type { Upkeep } from './upkeep.ts';
 import type { Watched } from '../../space/until.ts';
@@ -193,9 +193,11 @@ export class LocalSession implements SpaceSession {
     // It edits by itself, which must not rest on a checkpoint that may be false.
     if (this.replica.verification.type === 'promised') return;
     this.#upkeep?.tick(performance.now());
-    this.#upkeepLoading ??= whenLoaded('upkeep').then(({ Upkeep }) => {
-      this.#upkeep = new Upkeep(this, catalogueIdOf(nobleCrypto, this.spaceId), this.#updates.request);
-    });
+    this.#upkeepLoading ??= lineIsFree()
+      .then(() => whenLoaded('upkeep'))
+      .then(({ Upkeep }) => {
+        this.#upkeep = new Upkeep(this, catalogueIdOf(nobleCrypto, this.spaceId), this.#updates.request);
+      });
   }
 
   /** A lock replaces it. */
@@ -265,6 +267,9 @@ export class LocalSession implements SpaceSession {
   }
   shownStatus(): ReturnType<Replica['status']> {
     return countedInChanges(this.status(), this.replica);
+  }
+  isSlowed(): boolean {
+    return [...this.replica.links].some(({ linkId }) => this.mesh.routeOf(linkId) === 'slowed');
   }
   missing(): number {
     return this.#seen.missing;

@@ -9,7 +9,7 @@ import { webSystem } from '../../space/web/system.ts';
 import { isEmpty } from '../../storage/store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { keysFirst, letIn } from '../../ui/keys-first.ts';
-import { adapters, load } from '../chunks.ts';
+import { adapters, load, postponeExtras } from '../chunks.ts';
 import { askWhileUnsaved } from './before-unload.ts';
 import { carriedKeys, reloadIfDisconnected } from './disconnected.ts';
 import type { Gathered } from './gather.ts';
@@ -23,8 +23,12 @@ import { shelfOf } from './shelf.ts';
  * than all the messages that bring up a link, and each of them would wait for it. So for this long
  * the page waits for them instead.
  */
-const reachedWithinMs = 700;
-/** Once somebody is reached or the mailbox is asked, the page waits this long for the first words: there may be none. */
+const drawnWithinMs = 700;
+/** The rest of the app would share the line with a guest's first link, so it waits this long for that. */
+const reachedWithinMs = 2500;
+/** … and this long for the first exchange on it. */
+const syncedWithinMs = 600;
+/** If nobody is there, the page waits this long for the mailbox's words: there may be none. */
 const wordsWithinMs = 200;
 /** After a reload people should see what they saw before. It arrives with the first links, or not soon. */
 const seenWithinMs = 1500;
@@ -101,10 +105,10 @@ async function open(gathered: Gathered): Promise<LocalSession> {
   const started = session.start();
   // If it does not come, the page says that something is missing.
   const seen = within(webSystem, seenWithinMs, runtime.driver, () => session.missing() === 0);
-  // A guest who meets nobody looks into the mailbox at once; all others after the page is shown.
-  if ((await reached) === false) void session.loadMailbox();
-  if (reached)
-    await Promise.race([nextChange(session), new Promise(resolve => setTimeout(resolve, wordsWithinMs))]);
+  if (reached !== undefined) {
+    meeting.connectNow();
+    await welcome(session, reached);
+  }
   await Promise.all([started, seen]);
   // The page is reloading, and keys that are pressed meanwhile would go nowhere.
   if (runtime.mustReopen && session.status().keeping.type === 'kept') await new Promise(() => undefined);
@@ -130,10 +134,23 @@ async function openRuntime(gathered: Gathered): Promise<SpaceRuntime> {
   const { documentEngine } = await load.documentEngine();
   await turn(isGuest);
   const verifier: LazyAdapters['verifier'] = async setup => {
-    await new Promise(resolve => setTimeout(resolve, verifiedAfterMs));
+    await delay(verifiedAfterMs);
     return (await import('./verifier.ts')).verifierInWorker(setup);
   };
-  const parts = { courier, network, load: { ...adapters, verifier }, turns: { soon: keysFirst, now: letIn } };
+  const mailbox: LazyAdapters['mailbox'] = async spaceId => {
+    const adapter = await adapters.mailbox(spaceId);
+    return {
+      ...adapter,
+      request: async (server, request, signal) =>
+        (await gathered.earlyMailbox?.answer(server, request)) ?? adapter.request(server, request, signal),
+    };
+  };
+  const parts = {
+    courier,
+    network,
+    load: { ...adapters, verifier, mailbox },
+    turns: { soon: keysFirst, now: letIn },
+  };
   return SpaceRuntime.open(await openTabPlatform(gathered, parts), {
     profile,
     replica: { documents: documentEngine, traced: true },
@@ -152,6 +169,25 @@ export function reopen(session: LocalSession): void {
     if (isStored) location.reload();
   });
 }
+
+/**
+ * A new guest takes the first text from the mailbox or from a peer, whichever is faster. Resolves when
+ * the page should be drawn.
+ */
+async function welcome(session: LocalSession, reached: Promise<boolean>): Promise<void> {
+  const changed = nextChange(session);
+  void session.loadMailbox();
+  const isInSync = (): boolean =>
+    [...session.replica.links].some(({ resyncing, clock }) => !resyncing && clock.ahead + clock.behind === 0);
+  const arrived = reached.then(async isLinked => {
+    if (isLinked) await within(webSystem, syncedWithinMs, session.driver, isInSync);
+    else await Promise.race([changed, delay(wordsWithinMs)]);
+  });
+  postponeExtras(arrived);
+  await Promise.race([changed, arrived, delay(drawnWithinMs)]);
+}
+
+const delay = (ms: number): Promise<void> => new Promise(resolve => setTimeout(resolve, ms));
 
 function nextChange(session: LocalSession): Promise<void> {
   return new Promise(resolve => {

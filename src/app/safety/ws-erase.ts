@@ -4,6 +4,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { errorMessage } from '../../base/errors.ts';
 import { askFor } from '../../ui/ask.ts';
 import { base } from '../../ui/base.styles.ts';
+import { shownInline } from '../../workspace/text/shown-text.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { styles } from '../settings/ws-storage.styles.ts';
 import { words as all } from './words.ts';
@@ -31,7 +32,7 @@ export class WsErase extends LitElement {
       import('../merge/open-entries.ts'),
     ]);
     const unsettled = [
-      ...openConflicts(session).map(conflict => versionTexts(conflict).join(' / ')),
+      ...openConflicts(session).map(conflict => shownInline(versionTexts(conflict).join(' / ')).text),
       ...entriesFor(session)
         .filter(({ type }) => type === 'cell')
         .map(({ text }) => text),

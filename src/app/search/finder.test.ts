@@ -5,7 +5,10 @@ import { Finder } from './finder.ts';
 import { partsOfPage } from '../documents/search-parts.ts';
 
 const id = (n: number): DocumentId => n.toString(16).padStart(32, '0') as DocumentId;
-const page = (n: number, text: string) => ({ documentId: id(n), parts: partsOfPage(text) });
+const page = (n: number, text: string) => ({
+  documentId: id(n),
+  parts: [{ key: '', from: 0, text, view: {} }],
+});
 
 describe('partsOfPage', () => {
   test('the parts of a page are its text, piece after piece, at the places they name', () => {

@@ -4,7 +4,9 @@
  */
 import MiniSearch from 'minisearch';
 import type { DocumentId } from '../../base/ids.ts';
-import type { Part, SearchedDocument } from '../documents/search-parts.ts';
+import type { ShownText } from '../../workspace/text/positions.ts';
+import { shownText } from '../../workspace/text/shown-text.ts';
+import { partsOfPage, type Part, type SearchedDocument } from '../documents/search-parts.ts';
 
 export interface Found {
   readonly documentId: DocumentId;
@@ -45,6 +47,9 @@ function wordsOf(text: string): string[] {
   return text.match(words) ?? [];
 }
 
+/** `from` counts in the shown text of `page`. */
+type IndexedPart = Part & { readonly page?: ShownText };
+
 interface Indexed {
   readonly id: number;
   readonly text: string;
@@ -62,14 +67,14 @@ export class Finder {
       maxFuzzy: 2,
     },
   });
-  readonly #parts = new Map<number, { readonly documentId: DocumentId; readonly part: Part }>();
+  readonly #parts = new Map<number, { readonly documentId: DocumentId; readonly part: IndexedPart }>();
   readonly #ids = new Map<DocumentId, readonly number[]>();
   #next = 0;
 
   /** Replaces what the document said before. */
   put({ documentId, parts }: SearchedDocument): void {
     this.drop(documentId);
-    const ids = parts.map(part => {
+    const ids = parts.flatMap(indexedParts).map(part => {
       const id = this.#next++;
       this.#parts.set(id, { documentId, part });
       this.#index.add({ id, text: part.text });
@@ -112,7 +117,7 @@ interface Hit {
 
 function foundIn(
   documentId: DocumentId,
-  { key, from, text }: Part,
+  { key, from, text, page }: IndexedPart,
   terms: ReadonlySet<string>,
 ): Found | undefined {
   const hits: Hit[] = [];
@@ -125,56 +130,29 @@ function foundIn(
   const start = wordStart(text, Math.max(0, best.at - before));
   const end = Math.max(best.end, wordEnd(text, start + snippetUnits));
   const lead = start > 0 ? '… ' : '';
-  const shown = withoutMarkup(text.slice(start, end));
+  const upTo = (at: number): string => lead + text.slice(start, at).replace(/\s+/g, ' ').trimStart();
+  const place = { from: from + best.at, to: from + best.end };
   return {
     documentId,
     key,
-    from: from + best.at,
-    to: from + best.end,
-    snippet: `${lead}${shown.text}${end < text.length ? ' …' : ''}`,
+    ...(page?.toStored(place.from, place.to) ?? place),
+    snippet: upTo(end) + (end < text.length ? ' …' : ''),
     marks: hits
       .filter(hit => hit.at >= start && hit.end <= end)
-      .map(
-        hit =>
-          [
-            lead.length + shown.placeOf(hit.at - start),
-            lead.length + shown.placeOf(hit.end - start),
-          ] as const,
-      )
-      .filter(([first, last]) => first < last),
+      .map(hit => [upTo(hit.at).length, upTo(hit.end).length] as const),
   };
 }
 
-/**
- * Markdown's signs around words: the beginning of a line, the end of a link, and the signs for
- * strong, slanted and code.
- */
-const markup =
-  /(?:^|\s*\n)[ \t]*(?:#{1,6}|[-+*>]|\d{1,3}[.)])[ \t]+(?:\[[ xX]\][ \t]+)?|\]\([^)\s]*\)|!?\[|[*_`~|]+|\s+/g;
-
-/** A piece of a page as one readable line, and where the piece's places are in that line. */
-function withoutMarkup(piece: string): { readonly text: string; placeOf(at: number): number } {
-  const kept: { readonly from: number; readonly at: number; readonly text: string }[] = [];
-  let text = '';
-  let from = 0;
-  const keep = (end: number, between: string): void => {
-    kept.push({ from, at: text.length, text: piece.slice(from, end) });
-    text += piece.slice(from, end) + between;
-  };
-  for (const { 0: mark, index } of piece.matchAll(markup)) {
-    const parts =
-      /\s/.test(mark) &&
-      text + piece.slice(from, index) !== '' &&
-      !(text + piece.slice(from, index)).endsWith(' ');
-    keep(index, parts ? ' ' : '');
-    from = index + mark.length;
+function indexedParts(part: Part): IndexedPart[] {
+  if (part.view === undefined) return [part];
+  const page = shownText(part.text, part.view);
+  const headings = new Set<number>();
+  let at = 0;
+  for (const { from, text } of page.pieces) {
+    if (part.text.endsWith('# ', from)) headings.add(at);
+    at += text.length;
   }
-  keep(piece.length, '');
-  const placeOf = (at: number): number => {
-    const last = kept.findLast(part => part.from <= at);
-    return last === undefined ? 0 : last.at + Math.min(at - last.from, last.text.length);
-  };
-  return { text, placeOf };
+  return partsOfPage(page.text, headings).map(one => ({ ...one, page }));
 }
 
 /** The hit that is followed by the most different words within a snippet. */

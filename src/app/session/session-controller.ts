@@ -49,6 +49,8 @@ export interface SessionView {
   readonly missing: number;
   /** The browser had lost this device's copy. */
   readonly lostCopy: boolean;
+  /** The server's limits hold up a relayed link. */
+  readonly isSlowed?: boolean;
   readonly people: readonly Person[];
   readonly devices: DevicesView;
   /** The browser has promised not to clear this device's copy. */
@@ -137,6 +139,7 @@ export class SessionController {
   get #isSettled(): boolean {
     const status = this.view?.status;
     return (
+      this.view?.isSlowed !== true &&
       status?.keeping.type === 'kept' &&
       status.devices.every(({ isCatchingUp }) => !isCatchingUp) &&
       status.peers.every(({ state, ahead, behind }) => state === 'connected' && ahead + behind === 0)
@@ -180,6 +183,7 @@ export class SessionController {
       calm,
       missing,
       lostCopy: session.lostCopy(),
+      isSlowed: session.isSlowed?.() === true,
       people,
       devices,
       isProtected: session.isProtected(),

@@ -146,6 +146,8 @@ export interface SpaceSession {
   readonly mailbox?: MailboxSession | undefined;
   /** Loads its code, and looks into it. Never rejects. */
   loadMailbox?(): Promise<void>;
+  /** Whether the server's limits hold up a relayed link. */
+  isSlowed?(): boolean;
   /** Those that have not ended. */
   guestLinks?(): readonly GuestLink[];
   guests?(): Promise<GuestService>;

@@ -5,7 +5,7 @@
  */
 import type { LitElement, PropertyValues } from 'lit';
 import type { SyncStatus } from '../../replica/status.ts';
-import { load, whenLoaded } from '../chunks.ts';
+import { afterOpening, load, whenLoaded } from '../chunks.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { RemarkController } from '../status/remark-controller.ts';
 import { afterFirstPicture } from '../../ui/after-frame.ts';
@@ -29,7 +29,7 @@ export class GuestController {
   /** True until someone is reached, and only if nothing was written meanwhile. */
   #waits = false;
   #isReached = false;
-  #arrived: number | undefined;
+  #hasArrived = false;
   /** The document that the invitation leads to, until it has arrived. */
   #wanted = documentInvitedTo();
   readonly #invitedTo = this.#wanted;
@@ -79,7 +79,9 @@ export class GuestController {
       load.joining().catch(() => this.#wait(false));
       return;
     }
-    afterFirstPicture(() => {
+    // A guest who has the text already is not waiting for the steps.
+    const later = this.#isBlank(session) ? afterFirstPicture : afterOpening;
+    later(() => {
       const loading = whenLoaded('joining');
       setTimeout(() => void loading.then(() => this.#wait(this.#isBlank(session))), nobodyAfterMs);
     });
@@ -97,17 +99,21 @@ export class GuestController {
 
   /** `joining`: nothing and nobody is here yet. */
   #note({ peers, verification }: SyncStatus, joining: boolean): void {
-    if (!this.#isGuest || this.#arrived !== undefined || joining) return;
+    if (!this.#isGuest || this.#hasArrived || joining) return;
     this.#isReached = true;
     this.#waits = false;
     if (verification.type !== 'promised' && this.#space.session?.mailbox?.status.isFirstFetchDone === false)
       return;
     if (peers.some(({ state, ahead }) => state === 'connected' && ahead > 0)) return;
     this.#passEmptyPage();
-    this.#arrived = window.setTimeout(() => {
-      this.#isGuest = false;
-      this.#space.requestUpdate();
-    }, guestMs);
+    this.#hasArrived = true;
+    // The text can be there before the code that shows the steps.
+    void customElements.whenDefined('ws-joining').then(() => {
+      window.setTimeout(() => {
+        this.#isGuest = false;
+        this.#space.requestUpdate();
+      }, guestMs);
+    });
   }
 
   /**

@@ -73,3 +73,8 @@ export const words = {
   copied: 'Copied',
   copyRefused: 'The browser refused to copy. Select the text and copy it.',
 } as const;
+
+export const slowedSentences = {
+  title: 'Changes take longer right now.',
+  body: 'They go through the server, which has reached its limit. Nothing is lost.',
+};

@@ -161,3 +161,12 @@ test(
     await expect.element(page.getByText('Vault', { exact: true }).last()).not.toBeVisible();
   },
 );
+
+test('a notice says that the server slows changes, for as long as it does', async () => {
+  let isSlowed = true;
+  Object.assign(session, { isSlowed: () => isSlowed });
+  await open();
+  await shows('Changes take longer right now.');
+  isSlowed = false;
+  await expect.element(page.getByText('Changes take longer right now.')).not.toBeInTheDocument();
+});

@@ -1,10 +1,10 @@
-/** What must be said below the bar if something is wrong with what is kept here. */
+/** What must be said below the bar if something is wrong with what is kept here, or holds it up. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { SessionView } from '../session/session-controller.ts';
 
 /** `text`: the text of the shown document, to be saved elsewhere. */
 export function notices(
-  { status, notKeptSince, missing, lostCopy }: SessionView,
+  { status, notKeptSince, missing, lostCopy, isSlowed = false }: SessionView,
   text: () => string,
 ): TemplateResult | typeof nothing {
   const { keeping, takenBack, pill } = status;
@@ -15,7 +15,8 @@ export function notices(
       .since=${notKeptSince}
       .text=${text}
     ></ws-not-kept>`;
-  if (missing === 0 && takenBack === 0 && !lostCopy) return nothing;
+  if (missing === 0 && takenBack === 0 && !lostCopy)
+    return isSlowed ? html`<ws-slowed urgency="news"></ws-slowed>` : nothing;
   return html`<ws-arrears
     urgency=${missing > 0 || lostCopy ? 'urgent' : 'news'}
     .missing=${missing}

@@ -5,6 +5,7 @@
 import '../status/ws-arrears.ts';
 import '../status/ws-evidence.ts';
 import '../status/ws-not-kept.ts';
+import '../status/ws-slowed.ts';
 import './ws-panel.ts';
 import './ws-rail.ts';
 import './ws-welcome.ts';

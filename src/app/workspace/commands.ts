@@ -96,6 +96,13 @@ const table = [
     keys: '$mod+E',
     also: 'reading view edit',
   },
+  {
+    id: 'copy-markdown',
+    label: 'Copy as Markdown',
+    section: 'This document',
+    icon: 'copy',
+    also: 'source clipboard',
+  },
   { id: 'rename', label: 'Rename', section: 'This document', icon: 'rename', keys: 'F2', menu: 'document' },
   {
     id: 'print',

@@ -57,6 +57,7 @@ export function actionsOf(parts: SpaceParts, on: ListedDocument | undefined): Co
     settings: () => way.to(settingsHref),
     // What is shown to be read is searched by the browser.
     find: page === null || page.isRead ? undefined : () => void page.find(),
+    'copy-markdown': page === null || page.isRead ? undefined : () => page.copyMarkdown(),
     export: document && (() => exportIt(document)),
     share: () => void panels.showShare(),
     people: () => void panels.showPeople(!panels.people),

@@ -90,12 +90,43 @@ export function check<State, Input, Output>(
     if (result.type === 'unknown') givenUp.push(object);
     else if (result.type === 'linearizable') orders.push(result.order);
     else {
+      if (
+        model.initial === undefined &&
+        search(lenientAtStart(model), history, operations, share).type === 'linearizable'
+      )
+        throw new TypeError(
+          'model.initial must be a state such as null for this history: when step returns undefined, it may mean that state or a refusal',
+        );
       const { order: prefix, blocked } = result;
       return { type: 'not-linearizable', object, operations, prefix, blocked, steps };
     }
   }
   if (givenUp.length > 0) return { type: 'unknown', objects: givenUp, steps };
   return { type: 'linearizable', order: merged(history, orders), steps };
+}
+
+/**
+ * For a model that starts from `undefined`, which is also how `step` refuses. This one accepts any answer
+ * to an operation that stays in that state. A history that fails even so fails whatever was meant.
+ */
+export function lenientAtStart<State, Input, Output>(
+  model: Model<State, Input, Output>,
+): Model<readonly [State], Input, Output> {
+  return {
+    name: model.name,
+    initial: [model.initial],
+    step([state], input, output) {
+      const next = model.step(state, input, output);
+      if (next !== undefined) return [next];
+      return state === undefined && model.step(state, input, undefined) === undefined ? [state] : undefined;
+    },
+    stateKey: ([state]) => model.stateKey(state),
+    objectOf: input => model.objectOf(input),
+    isReadOnly: (input, output) => model.isReadOnly(input, output),
+    inputText: input => model.inputText(input),
+    outputText: output => model.outputText(output),
+    shows: (operation, by) => model.shows(operation, by),
+  };
 }
 
 function operationsByObject<State, Input, Output>(

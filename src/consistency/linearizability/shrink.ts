@@ -12,7 +12,7 @@
  * same one.
  */
 import { assert } from '../../base/assert.ts';
-import { check, type NotLinearizable } from './check.ts';
+import { check, lenientAtStart, type NotLinearizable } from './check.ts';
 import type { History, Model, Operation } from './operation.ts';
 
 export interface Shrunk<Input, Output> {
@@ -46,6 +46,8 @@ export function shrink<State, Input, Output>(
   let least = verdict.operations.filter(index => at(history, index).invokedAt <= end);
   let found = translated(verdict, least);
   const closed = closureOver(model, history, least);
+  // A part of the history must not fail only because it reads the initial state.
+  const judge: Model<unknown, Input, Output> = model.initial === undefined ? lenientAtStart(model) : model;
   let steps = 0;
   let isMinimal = false;
   for (let size = Math.max(1, least.length >>> 1); size >= 1;) {
@@ -55,7 +57,7 @@ export function shrink<State, Input, Output>(
       if (steps >= budget) return result(false);
       const rest = closed(least.filter((_, place) => place < until - size || place >= until));
       const tried = check(
-        model,
+        judge,
         rest.map(index => at(history, index)),
         { budget: share },
       );

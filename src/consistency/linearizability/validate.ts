@@ -2,7 +2,8 @@
 import { checkEach, checkOneOf, fieldError, isFields, isTime } from '../fields.ts';
 import type { History, Model } from './operation.ts';
 
-const operationFields = ['process', 'input', 'output', 'invokedAt', 'returnedAt'];
+const outputAliases =
+  /^(?:out|outputs?|res|results?|resp|response|reply|answer|ret|return(?:ed|_?value)?|value|got)$/i;
 
 export function validateHistory<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -10,8 +11,6 @@ export function validateHistory<State, Input, Output>(
 ): void {
   if (typeof (model as Partial<typeof model> | undefined)?.step !== 'function')
     throw fieldError('the first argument', 'a model', model);
-  // `step` returns undefined to refuse an operation.
-  if (model.initial === undefined) throw fieldError('model.initial', 'a state, such as null', undefined);
   checkEach(history, 'operation', operation => {
     const { input, output, invokedAt, returnedAt } = operation;
     if (!isTime(invokedAt)) throw fieldError('invokedAt', 'a number', invokedAt);
@@ -23,12 +22,14 @@ export function validateHistory<State, Input, Output>(
       );
     if (returnedAt === undefined && output !== undefined)
       throw new TypeError('it has an output and no returnedAt, but what never returned has no answer');
-    // An answer under another name would count as none, and none is always right.
-    if (
-      !('output' in operation) &&
-      (returnedAt !== undefined || Object.keys(operation).some(name => !operationFields.includes(name)))
-    )
-      throw new TypeError('output is missing; set it to undefined if there was no answer');
+    // JSON drops an undefined output. But an answer under another name would count as none, which is always right.
+    const isAnswer = ([name, value]: [string, unknown]): boolean =>
+      outputAliases.test(name) && (returnedAt !== undefined || isFields(value));
+    const alias = 'output' in operation ? undefined : Object.entries(operation).find(isAnswer)?.[0];
+    if (alias !== undefined)
+      throw new TypeError(
+        `output is missing, and ${alias} is not read; set output to undefined if there was no answer`,
+      );
     model.validate?.(input, output);
   });
 }

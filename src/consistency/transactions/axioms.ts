@@ -9,6 +9,7 @@
 import { checkOneOf, fieldError, isTime } from '../fields.ts';
 import { shortestCycle } from './cycles.ts';
 import { show, type Element, type Key, type RecordedTransaction } from './history.ts';
+import { refuseMisnamed } from './misnamed.ts';
 import { validateTransactions } from './validate.ts';
 import { committedOf, impossibleReads } from './committed.ts';
 import { elementsOf, writesOf } from './writes.ts';
@@ -117,6 +118,17 @@ export function checkLevel(
   validateTransactions(history, 'register');
   checkOneOf('level', level, consistencyLevels);
   if (!isTime(budget)) throw fieldError('budget', 'a number', budget);
+  const verdict = judge(history, level, budget);
+  if (verdict.type === 'holds')
+    refuseMisnamed(history, renamed => judge(renamed, level, budget).type === 'violated');
+  return verdict;
+}
+
+function judge(
+  history: readonly RecordedTransaction[],
+  level: ConsistencyLevel,
+  budget: number,
+): LevelVerdict {
   const committed = committedOf(history);
   const impossible = impossibleReads(history, committed);
   if (impossible.length > 0) return { type: 'violated', explanation: impossible };

@@ -17,6 +17,7 @@ import {
   type RecordedTransaction,
 } from './history.ts';
 import { inferFromLists } from './lists.ts';
+import { refuseMisnamed } from './misnamed.ts';
 import { ordered, processOrder, realtimeOrder } from './orders.ts';
 import { inferFromRegisters, type VersionKnowledge } from './registers.ts';
 import { validateKnowledge, validateTransactions } from './validate.ts';
@@ -111,6 +112,19 @@ export function checkTransactions(
 ): TransactionVerdict {
   const hasLists = validateTransactions(history) === 'list';
   validateKnowledge(history, knowledge);
+  const verdict = findAnomalies(history, hasLists, knowledge);
+  refuseMisnamed(
+    history,
+    renamed => findAnomalies(renamed, hasLists, knowledge).anomalies.length > verdict.anomalies.length,
+  );
+  return verdict;
+}
+
+function findAnomalies(
+  history: readonly RecordedTransaction[],
+  hasLists: boolean,
+  knowledge: VersionKnowledge,
+): TransactionVerdict {
   const writes = writesOf(history);
   const { dependencies, anomalies } = hasLists
     ? inferFromLists(history, writes)

@@ -5,13 +5,6 @@ import { assumptions, type VersionKnowledge } from './registers.ts';
 
 type DataKind = 'list' | 'register';
 
-/** These fields are optional, so under another name they would be ignored, with the order that they give. */
-const misnamed = {
-  invoked: /^(?:invo[kc]|start|beg[ia]n|call)/i,
-  returned: /^(?:return|end|finish|complet)/i,
-  process: /^(?:process|session|client|thread|pid$)/i,
-};
-
 /** Returns what the keys hold, which is `expected` if that is given. */
 export function validateTransactions(history: readonly RecordedTransaction[], expected?: DataKind): DataKind {
   let kind = expected;
@@ -52,16 +45,11 @@ function kindOf(type: unknown, value: unknown, at: number): DataKind | undefined
 }
 
 function checkOrder(transaction: Fields): void {
-  for (const [field, pattern] of Object.entries(misnamed)) {
-    const other =
-      field in transaction ? undefined : Object.keys(transaction).find(name => pattern.test(name));
-    if (other !== undefined) throw new TypeError(`${other} is not read; call it ${field}`);
-  }
   const { process, invoked, returned } = transaction;
   if (process !== undefined && !isName(process)) throw fieldError('process', 'a string or a number', process);
-  if (invoked === undefined && returned === undefined) return;
-  if (!isTime(invoked)) throw fieldError('invoked', 'a number', invoked);
-  if (returned !== undefined && !(isTime(returned) && returned >= invoked))
+  if (invoked !== undefined && !isTime(invoked)) throw fieldError('invoked', 'a number', invoked);
+  if (returned !== undefined && !isTime(returned)) throw fieldError('returned', 'a number', returned);
+  if (invoked !== undefined && returned !== undefined && returned < invoked)
     throw fieldError('returned', `a number from ${invoked} on`, returned);
 }
 

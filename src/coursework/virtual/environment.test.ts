@@ -4,10 +4,10 @@ import { useChecker } from '../check.testing.ts';
 
 const { nodeOf, run, write } = useChecker();
 const flags = '-w echo --node-count 2 --time-limit 1 --seed 1 --log-stderr';
-const answer = `(line => {
+const answer = `(chunk => String(chunk).trim().split('\\n').map(line => {
   const { src, dest, body } = JSON.parse(line);
   return JSON.stringify({ src: dest, dest: src, body: { ...body, type: body.type + '_ok', in_reply_to: body.msg_id } });
-})`;
+}).join('\\n'))`;
 const serve = (by = answer): string => `process.stdin.on('data', line => console.log(${by}(line)));`;
 
 // prettier-ignore

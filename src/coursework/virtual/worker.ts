@@ -1,5 +1,5 @@
 /**
- * Runs plans on JavaScript nodes in virtual time. A step hands one node a message or a timer, and then
+ * Runs plans on JavaScript nodes in virtual time. A step hands one node its input or a timer, and then
  * waits one turn of the real event loop, in which all its promises and ticks settle. A node has no other
  * source of events, so a plan always runs the same way.
  */
@@ -25,6 +25,9 @@ export interface Job {
 
 /** Shared with the watchdog: the number of the step in progress, or 0 while no node runs. */
 const progress = workerData as Int32Array;
+
+/** As behind a pipe, messages that arrive while a node wakes up are read as one chunk. */
+const wakeUpMs = 0.1;
 
 type ErrorEvent = 'uncaughtException' | 'unhandledRejection';
 /** Blames an error on the node whose step is in progress. */
@@ -101,9 +104,19 @@ function startNode(network: Network, node: string, { file, plan, fatal }: Job): 
   };
   const environment = createEnvironment(host);
   network.schedule(0, () => step('while starting', () => void loadProgram(host, environment).catch(crash)));
-  network.receivers.set(node, line =>
-    step(`while handling ${clip(line)}`, () => environment.process.stdin.push(`${line}\n`)),
-  );
+
+  const unread: string[] = [];
+  function read(): void {
+    const lines = unread.splice(0);
+    const several = lines.length > 1 ? `${lines.length} lines in one chunk of stdin, the first being ` : '';
+    step(`while handling ${several}${clip(lines[0] ?? '')}`, () =>
+      environment.process.stdin.push(`${lines.join('\n')}\n`),
+    );
+  }
+  network.receivers.set(node, line => {
+    if (unread.length === 0) network.schedule(wakeUpMs, read);
+    unread.push(line);
+  });
 }
 
 async function run(job: Job): Promise<Outcome> {

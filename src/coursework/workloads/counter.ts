@@ -5,13 +5,15 @@ import { failureAt, isOk, type Workload } from './workload.ts';
 /** Deltas range from `deltaMin` to 4. */
 export function counterWorkload(deltaMin: number): Workload {
   return {
-    request: (_, random) =>
+    generator: random => () =>
       random.below(2) === 0
         ? { type: 'add', delta: deltaMin + random.below(5 - deltaMin) }
         : { type: 'read' },
-    finalRequest: { type: 'read' },
+    finalOperations: () => [{ type: 'read' }],
     // By its text, since an integer beyond 2^53 is not held as a number.
-    result: { field: 'value', is: 'an integer', test: value => Number.isInteger(Number(show(value))) },
+    results: {
+      read: { field: 'value', is: 'an integer', test: value => Number.isInteger(Number(show(value))) },
+    },
     check(calls) {
       const adds = calls.filter(({ request, reply }) => request.type === 'add' && !isDefiniteError(reply));
       const sum = adds.filter(isOk).reduce((total, { request }) => total + Number(request.delta), 0);

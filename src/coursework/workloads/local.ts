@@ -3,9 +3,10 @@ import { show } from '../protocol.ts';
 import { anyValue, failureAt, isOk, type Call, type Workload } from './workload.ts';
 
 export const echo: Workload = {
-  request: index => ({ type: 'echo', echo: `Please echo ${index}` }),
-  finalRequest: { type: 'echo', echo: 'Please echo once more' },
-  result: { field: 'echo', ...anyValue },
+  generator: () => index => ({ type: 'echo', echo: `Please echo ${index}` }),
+  finalOperations: () => [{ type: 'echo', echo: 'Please echo once more' }],
+  results: { echo: { field: 'echo', ...anyValue } },
+  mustAnswer: true,
   isLocal: true,
   check(calls) {
     const wrong = calls.filter(isOk).find(({ request, reply }) => reply?.echo !== request.echo);
@@ -16,9 +17,9 @@ export const echo: Workload = {
 };
 
 export const uniqueIds: Workload = {
-  request: () => ({ type: 'generate' }),
-  finalRequest: { type: 'generate' },
-  result: { field: 'id', ...anyValue },
+  generator: () => () => ({ type: 'generate' }),
+  finalOperations: () => [{ type: 'generate' }],
+  results: { generate: { field: 'id', ...anyValue } },
   isLocal: true,
   check(calls) {
     const seen = new Map<string, Call>();

@@ -10,10 +10,10 @@ export function setWorkload(type: string, item: string, field: string): Workload
       .filter(call => call.request.type === 'read' && isOk(call))
       .map(call => ({ ...call, items: new Set(call.reply?.[field] as unknown[] | null) }));
   return {
-    request: (index, random) => (random.below(2) === 0 ? { type, [item]: index } : { type: 'read' }),
-    finalRequest: { type: 'read' },
+    generator: random => index => (random.below(2) === 0 ? { type, [item]: index } : { type: 'read' }),
+    finalOperations: () => [{ type: 'read' }],
     // Go encodes an empty slice as null.
-    result: { field, is: 'an array', test: value => value === null || Array.isArray(value) },
+    results: { read: { field, is: 'an array', test: value => value === null || Array.isArray(value) } },
     check(calls) {
       const adds = new Map(addsOf(calls).map(add => [add.request[item], add]));
       const reads = readsOf(calls);
@@ -29,10 +29,18 @@ export function setWorkload(type: string, item: string, field: string): Workload
       const finals = reads.filter(({ isFinal }) => isFinal);
       for (const [value, add] of adds) {
         const lacking = finals.filter(({ items }) => !items.has(value));
-        if (!isOk(add) || lacking[0] === undefined) continue;
+        const last = lacking.at(-1);
+        if (last === undefined) continue;
+        // An add without an acknowledgement has taken effect once a read has seen it.
+        const witness = isOk(add)
+          ? add
+          : reads.find(({ items, endedMs }) => endedMs < last.invokedMs && items.has(value));
+        if (witness === undefined) continue;
         const nodes = lacking.map(({ node }) => node).sort();
-        const text = `Lost ${item}: ${add.node} acknowledged the ${type} of ${show(value)}, but it is missing from the final read of ${nodes.join(', ')}.`;
-        return failureAt(lacking[0], 'lost', text, [add]);
+        const known =
+          witness === add ? `${add.node} acknowledged the ${type} of` : `a read at ${witness.node} had`;
+        const text = `Lost ${item}: ${known} ${show(value)}, but it is missing from the final read of ${nodes.join(', ')}.`;
+        return failureAt(last, 'lost', text, [...new Set([add, witness])]);
       }
       return undefined;
     },

@@ -1,8 +1,10 @@
 /** The workloads, by Maelstrom's names. */
 import { counterWorkload } from './counter.ts';
+import { kafka } from './kafka.ts';
 import { linKv } from './lin-kv.ts';
 import { echo, uniqueIds } from './local.ts';
 import { setWorkload } from './set.ts';
+import { transactionWorkload } from './transactions.ts';
 
 export const workloads = {
   echo,
@@ -12,4 +14,7 @@ export const workloads = {
   'g-counter': counterWorkload(0),
   'pn-counter': counterWorkload(-5),
   'lin-kv': linKv,
+  kafka,
+  'txn-rw-register': transactionWorkload('w'),
+  'txn-list-append': transactionWorkload('append'),
 };

@@ -175,7 +175,7 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
-  hash: 'd6ca95dc1e5d2101',
+  hash: 'bf332172af6af01b',
 };
 
 function hasNoOwnerBefore(ms: number): (recording: Recording) => boolean {

@@ -58,9 +58,9 @@ export function recordingOf(run: NodeRun): Recording {
             { ...knotOf(failure), words: 'shows the violation', label: 'violation' },
             ...failure.evidence.map(knotOf),
           ],
-    faults: run.partitions.map(({ fromMs, untilMs, side }) => ({
-      words: `${side.join(', ')} cut off`,
-      devices: side.map(rowOf),
+    faults: run.partitions.map(({ fromMs, untilMs, side, ring }) => ({
+      words: ring ? `ring of ${ring.join(', ')}` : `${side.join(', ')} cut off`,
+      devices: (ring ?? side).map(rowOf),
       groups: [side.map(rowOf), nodes.filter(node => !side.includes(node)).map(rowOf)],
       fromMs,
       untilMs,

@@ -231,3 +231,17 @@ test('TURN over TCP or TLS is never contacted: one warning says so, and the rela
   expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(address), { code: 'PEERLOOM_TURN' });
   expect(contacted).not.toHaveBeenCalled();
 });
+
+test(
+  '[NET45] after a change of network, a link that stays silent is made again',
+  { tags: 'rest' },
+  async () => {
+    const { isUp, downs, send, messages } = await pair(place([server]));
+    await until(isUp);
+    ends.at(-1)?.transport.checkLinks();
+    await until(() => downs().length > 0 && isUp());
+    expect(downs()[0]).toBe('silent');
+    send(Uint8Array.of(0, 1));
+    await until(() => messages().length === 1);
+  },
+);

@@ -167,6 +167,7 @@ export class Connections {
     const link = this.#links.get(from)?.carrier;
     const refused = link?.dial === dial ? link.signal(data) : 'stale';
     if (refused !== undefined) this.#refusals.add(`signal: ${refused}`);
+    else if (data.type === 'answer') this.#relayed.answered(from, performance.now());
   }
 
   /** The link that is up. There is at most one, since a direct link ends a relayed one. */

@@ -77,8 +77,8 @@ export class MeetingPoints {
   }
 
   /** A link has fallen silent, so the sockets may be dead as well. */
-  probe(): void {
-    for (const { client } of this.#points) client.probe();
+  probe(timeoutMs?: number): void {
+    for (const { client } of this.#points) client.probe(timeoutMs);
   }
 
   close(): void {

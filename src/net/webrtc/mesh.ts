@@ -17,6 +17,7 @@ import { FramedLinks, type Traffic } from '../framed-links.ts';
 import { isIntroductionWord } from '../introduction-words.ts';
 import type { PastedDone, PastedText } from '../pasted.ts';
 import type { Lane, LinkId, SendResult, Transport, TransportEvent } from '../transport.ts';
+import { LinkCheck, socketAnswerMs } from '../link-check.ts';
 import { Connections, type Route } from './connections.ts';
 import type { MeshConfig } from './mesh-config.ts';
 import { Room } from './room.ts';
@@ -36,6 +37,7 @@ export class Mesh implements Transport {
   readonly #room: Room;
   readonly #connections: Connections;
   readonly #subscribers = new Set<(event: TransportEvent) => void>();
+  readonly #check = new LinkCheck();
   #dueTimer: ReturnType<typeof setTimeout> | undefined;
   #closed = false;
 
@@ -77,6 +79,7 @@ export class Mesh implements Transport {
         this.#down(peer, reason);
       },
       frame: (peer, lane, frame) => {
+        this.#check.heard(peer, performance.now());
         this.#framed.arrived(peer, lane, frame, performance.now());
         this.#scheduleDue();
       },
@@ -212,6 +215,13 @@ export class Mesh implements Transport {
     this.#connections.giveUpAll('switched off');
   }
 
+  /** The device may have another address now. Sockets and links that stay silent are replaced (NET45). */
+  checkLinks(): void {
+    const open = this.#connections.peers().filter(peer => this.#connections.open(peer) !== undefined);
+    this.#check.begin(open, performance.now());
+    this.#room.meeting.probe(socketAnswerMs);
+  }
+
   /**
    * The switch of one link. When it goes on again, a link that was given up meanwhile is dialled at
    * once.
@@ -238,11 +248,20 @@ export class Mesh implements Transport {
   tick(): void {
     if (this.#closed) return;
     const nowMs = performance.now();
+    if (this.#check.hasSlept(nowMs, Date.now())) this.checkLinks();
+    for (const peer of this.#check.failed(nowMs)) this.#redial(peer, nowMs);
     this.#framed.expire(nowMs);
     this.#connections.tick(nowMs);
     this.#room.tick(nowMs);
     this.#connections.dialDue(nowMs);
     this.#deliverDue();
+  }
+
+  /** Without a server the link could not be made again, so it keeps its chance to recover. */
+  #redial(peer: LinkId, nowMs: number): void {
+    if (!this.#room.meeting.has(peer)) return;
+    this.#connections.end(peer, 'silent');
+    this.#dialer.hurry(nowMs, peer);
   }
 
   #up(peer: LinkId, replicaId: ReplicaId): void {
@@ -254,6 +273,7 @@ export class Mesh implements Transport {
   }
 
   #down(peer: LinkId, reason: string): void {
+    this.#check.forget(peer);
     this.#framed.closed(peer);
     this.#room.linkDown(peer);
     this.#notify({ type: 'link-down', linkId: peer, reason });

@@ -1,7 +1,7 @@
 /**
  * The links that go through the signaling server, because no direct one came about. This file says
- * when: the side that dials offers one after it has tried for `directPatienceMs`, and it ends when
- * a direct link stands. The mesh goes on dialling beside it. The code that carries them (relay/) is
+ * when: the side that dials offers one after it has tried for `directPatienceMs`, or for
+ * `icePatienceMs` since the answer. It ends when a direct link stands. The mesh goes on dialling beside it. The code that carries them (relay/) is
  * loaded at the first offer, which most pages never see. Protocol: docs/protocols/relay.md.
  */
 import { toHex } from '../../base/bytes.ts';
@@ -17,6 +17,8 @@ import type { RelayedCarrier } from './relay/relayed-carrier.ts';
 
 /** A direct link that can stand mostly does within a second; people begin to wonder after five. */
 const directPatienceMs = 3_000;
+/** Once both ends have each other's description, ICE needs two or three round trips, if UDP passes. */
+const icePatienceMs = 700;
 /** An old page answers no offer, and a server may relay nothing: we ask ever more seldom. */
 const offerEveryMsMax = 30_000;
 /** In a crowd nobody dials unasked. So we ask this often whether a direct link can stand by now. */
@@ -25,7 +27,7 @@ const directEveryMs = 30_000;
 export interface RelayConfig {
   /** Called when the first relayed link is needed, and again if it rejects. */
   readonly load: () => Promise<Relay>;
-  /** Instead of `directPatienceMs`, for tests. */
+  /** Instead of both waits, for tests. */
   readonly patienceMs?: number;
 }
 
@@ -90,6 +92,13 @@ export class RelayedLinks {
       offer.dueMs = nowMs + backoffMs(this.#ports.random, offer.tries++, 2_000, offerEveryMsMax);
       void this.#begin(peer, toHex(crypto.getRandomValues(new Uint8Array(8))));
     }
+  }
+
+  /** The peer has answered our direct offer, so it is not just slow to load. */
+  answered(peer: LinkId, nowMs: number): void {
+    const offer = this.#offers.get(peer);
+    if (offer?.tries === 0)
+      offer.dueMs = Math.min(offer.dueMs, nowMs + (this.#config?.patienceMs ?? icePatienceMs));
   }
 
   /** The other end's half of the key exchange has come. */

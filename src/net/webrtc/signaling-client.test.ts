@@ -137,3 +137,11 @@ test('[NET92] whenever the network comes back, a server is called within five se
   expect(Math.max(...distances)).toBeLessThanOrEqual(4_000 + 3_050);
   expect(distances.length).toBeGreaterThan(40);
 });
+
+test('[NET45] a routine ping, as is overdue after sleep, gives a suspected socket no more time', () => {
+  welcomed();
+  vi.advanceTimersByTime(14_900);
+  client.probe(1000);
+  vi.advanceTimersByTime(1000 + 500);
+  expect(ServerEnd.all).toHaveLength(2);
+});

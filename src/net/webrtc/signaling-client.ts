@@ -67,6 +67,8 @@ export class SignalingClient {
   #socket: WebSocket | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #pingTimer: ReturnType<typeof setInterval> | undefined;
+  /** When the socket is given up unless a pong comes. A later ping never postpones that. */
+  #pongDueMs = Infinity;
   #failures = 0;
   /** Present during an outage, in a browser. */
   #outage: OutageProbe | undefined;
@@ -102,8 +104,8 @@ export class SignalingClient {
    * Something suggests that the socket is half open. We ping it, and replace it if it does not
    * answer soon.
    */
-  probe(): void {
-    if (this.#joined) this.#ping(probeTimeoutMs);
+  probe(timeoutMs = probeTimeoutMs): void {
+    if (this.#joined) this.#ping(timeoutMs);
   }
 
   close(): void {
@@ -114,6 +116,9 @@ export class SignalingClient {
 
   #ping(timeoutMs: number): void {
     this.send({ type: 'ping' });
+    const dueMs = performance.now() + timeoutMs;
+    if (dueMs >= this.#pongDueMs) return;
+    this.#pongDueMs = dueMs;
     const socket = this.#socket;
     this.#setTimer(() => {
       if (socket !== undefined) this.#lost(socket);
@@ -158,7 +163,10 @@ export class SignalingClient {
       }, pingEveryMs);
       this.#events.state('connected');
     }
-    if (message.type === 'pong') clearTimeout(this.#timer);
+    if (message.type === 'pong') {
+      clearTimeout(this.#timer);
+      this.#pongDueMs = Infinity;
+    }
     // Only the last message before the end counts: if a socket goes on after a refusal, it is not
     // closing.
     this.#retryAfterMs = message.type === 'refused' ? this.#patience(message) : undefined;
@@ -198,6 +206,7 @@ export class SignalingClient {
     const socket = this.#socket;
     this.#socket = undefined;
     this.#joined = false;
+    this.#pongDueMs = Infinity;
     if (socket !== undefined) {
       socket.onopen = socket.onmessage = socket.onclose = null;
       socket.close();

@@ -3,6 +3,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import { decodeTextOps } from '../../crdt/text/codec.ts';
 import type { TextOp } from '../../crdt/text/messages.ts';
 import { textSection, type Batch } from '../../sync/batch.ts';
+import { decodeCarried } from '../../sync/locks/carried.ts';
 import { renamed } from '../log/renaming.ts';
 import type { Reading } from '../../sync/pasts.ts';
 
@@ -32,4 +33,14 @@ export function textOpsIn(
 export function textsIn(batches: Batches): Set<DocumentId> {
   const sections = batches.flatMap(({ body }) => (body.type === 'operations' ? body.sections : []));
   return new Set(sections.filter(({ kind }) => kind === textSection).map(({ documentId }) => documentId));
+}
+
+/** The text operations that a batch has carried over an erasure, under their original ids. */
+export function carriedOpsIn({ body }: Batch): TextOp[] {
+  return (body.type === 'operations' ? body.sections : [])
+    .flatMap(decodeCarried)
+    .flatMap(({ kind, operations, author, firstCounter }) => {
+      const read = kind === textSection ? decodeTextOps(operations, author, firstCounter) : undefined;
+      return read?.ok === true ? read.value : [];
+    });
 }

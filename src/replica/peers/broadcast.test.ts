@@ -1,8 +1,9 @@
 /** A batch on its way through an overlay: a tree that forms, is torn, and grows together. */
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '../../base/ids.ts';
+import { knownPeersMax } from '../../base/limits.ts';
 import type { SyncMessage } from '../../sync/messages.ts';
-import { batchOf, hunt, idOf, Ring } from '../ring.testing.ts';
+import { batchOf, breaksWithTypists, hunt, idOf, Ring } from '../ring.testing.ts';
 import { graftAfterMs, nameAfterMs, Broadcast } from './broadcast.ts';
 
 describe('a tree', () => {
@@ -22,13 +23,17 @@ describe('a tree', () => {
     }
   });
 
-  test('[SYNC70] any member’s batches travel along it', () => {
+  test('[SYNC70] any member’s batches reach everyone', () => {
     const ring = new Ring(30, 4);
     for (let n = 1; n < 30; n++) {
       ring.write(n, n);
       ring.run(1500);
       expect(ring.holders(n)).toBe(30);
     }
+  });
+
+  test('[SYNC70] authors who write at once do not prune each other’s trees', () => {
+    for (const seed of [1, 2, 3]) expect(breaksWithTypists(new Ring(30, seed))).toBeUndefined();
   });
 
   test('[SYNC71] where it is torn, what was named is asked for, and the tree is whole again', () => {
@@ -66,13 +71,15 @@ describe('a tree', () => {
 });
 
 describe('one member of it', () => {
-  const alone = (isCrowd: boolean) => {
+  const alone = (isCrowd: boolean, roundTripMs?: number) => {
     const sent: { peer: ReplicaId; message: SyncMessage }[] = [];
     const clock = { ms: 0 };
     const broadcast = new Broadcast({
       nowMs: () => clock.ms,
       isCrowd: () => isCrowd,
       neighbours: () => [idOf(1), idOf(2), idOf(3)],
+      hasTrees: peer => peer !== idOf(3),
+      roundTripMsTo: () => roundTripMs,
       send: (peer, message) => sent.push({ peer, message }),
     });
     return { broadcast, sent, clock };
@@ -80,9 +87,9 @@ describe('one member of it', () => {
 
   test('[SYNC73] where everyone is linked with everyone nothing is passed on, named or pruned', () => {
     const { broadcast, sent, clock } = alone(false);
-    broadcast.came(idOf(1), batchOf(1).id, true);
+    broadcast.came(idOf(1), batchOf(1), true);
     broadcast.admitted(batchOf(1), idOf(1));
-    broadcast.came(idOf(2), batchOf(1).id, false);
+    broadcast.came(idOf(2), batchOf(1), false);
     clock.ms = 5000;
     broadcast.tick(5000);
     expect(sent).toEqual([]);
@@ -90,12 +97,44 @@ describe('one member of it', () => {
 
   test('[SYNC74] what is forged is not passed on, and its sender is no parent', () => {
     const { broadcast, sent } = alone(true);
-    broadcast.came(idOf(1), batchOf(1).id, true);
-    broadcast.forged(batchOf(1).id, idOf(1));
-    expect(broadcast.eager()).toEqual([idOf(2), idOf(3)]);
-    broadcast.came(idOf(2), batchOf(1).id, true);
+    broadcast.came(idOf(1), batchOf(1), true);
+    broadcast.forged(batchOf(1), idOf(1));
+    expect(broadcast.eager(idOf(0))).toEqual([idOf(2), idOf(3)]);
+    broadcast.came(idOf(2), batchOf(1), true);
     broadcast.admitted(batchOf(1), idOf(2));
     expect(sent.map(({ peer, message }) => [peer, message.type])).toEqual([[idOf(3), 'push']]);
+  });
+
+  test('[SYNC70] a second copy prunes its sender for that author, unless it is the parent', () => {
+    const { broadcast, sent } = alone(true);
+    for (const peer of [1, 1, 2]) broadcast.came(idOf(peer), batchOf(1, 7), true);
+    expect(sent).toEqual([{ peer: idOf(2), message: { type: 'prune', author: idOf(7) } }]);
+  });
+
+  test('[SYNC70] invented authors evict trees, and take no more memory', () => {
+    const { broadcast } = alone(true);
+    for (let n = 0; n <= knownPeersMax; n++) broadcast.pruned(idOf(1), idOf(100 + n));
+    expect(broadcast.eager(idOf(100))).toContain(idOf(1));
+    expect(broadcast.eager(idOf(101))).not.toContain(idOf(1));
+  });
+
+  test('[SYNC78] a link to a version with one tree stays eager in both directions', () => {
+    const { broadcast, sent } = alone(true);
+    for (const peer of [1, 3]) broadcast.came(idOf(peer), batchOf(1), true);
+    broadcast.pruned(idOf(3), undefined);
+    expect(sent).toEqual([{ peer: idOf(3), message: { type: 'graft', keys: [] } }]);
+    expect(broadcast.eager(idOf(0))).toContain(idOf(3));
+  });
+
+  test.each([
+    [10, 150],
+    [100, 200],
+    [900, 500],
+    [undefined, 500],
+  ])('[SYNC71] with a round trip of %s ms, a named batch is asked for after %i ms', (roundTripMs, waitMs) => {
+    const { broadcast } = alone(true, roundTripMs);
+    broadcast.named(idOf(1), ['ab'.repeat(16)]);
+    expect(broadcast.nextDueMs()).toBe(waitMs);
   });
 
   test('[SYNC75] what came in answer to a request is left to clocks', () => {

@@ -5,18 +5,22 @@
  * If everyone passed everything on, each batch would cross every link twice. Passing it on by
  * clocks alone costs seconds per hop. So each neighbour is **eager** or **lazy**:
  *
- *     first time     pass it on to the eager, name it to the lazy; its sender is eager
- *     once more      its sender is lazy, and is asked to treat us as lazy
- *     named only     ask for it a while later, if it has not come; who named it is eager again
+ *     first time     pass it on to the eager, name it to the lazy; its sender is our parent
+ *     once more      its sender is asked to treat us as lazy, unless it is our parent
+ *     named only     ask for it a while later, if it has not come; who named it pushes again
  *
  * The links on which nothing comes twice form a tree, and the others repair it. Clocks find what is
  * lost all the same.
  *
- * Departures. There is one tree for all authors, as in the paper, but without its optimization by
- * hops. And up to `fullMeshMax` members nothing is passed on: each author has a link with everyone.
+ * Departures. The paper has one tree for all authors. But concurrent batches cross on different
+ * links and prune those, so a few typists cut a shared tree into pieces. Here each author has a tree,
+ * which also follows the fastest paths from that author. Versions up to 1.1 cannot prune by author:
+ * a link to one stays eager in both directions (SYNC78).
+ *
+ * Up to `fullMeshMax` members nothing is passed on: each author has a link with everyone.
  */
-import type { BatchId, ReplicaId } from '../../base/ids.ts';
-import { recentBatchesMax } from '../../base/limits.ts';
+import type { ReplicaId } from '../../base/ids.ts';
+import { knownPeersMax, recentBatchesMax } from '../../base/limits.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { Short } from '../../sync/merkle-messages.ts';
 import { shortOf } from '../../sync/merkle-walk.ts';
@@ -27,7 +31,11 @@ import type { SyncMessage } from '../../sync/messages.ts';
  * the tree.
  */
 export const nameAfterMs = 100;
-/** If a named batch has not come by then, we ask for it: some hops take this long. */
+/**
+ * We ask for a named batch that has not come within two round trips, and within these bounds. Every
+ * later key builds on a missing one, so the whole page waits meanwhile.
+ */
+const graftAfterMsMin = 150;
 export const graftAfterMs = 500;
 /** We then ask the next peer that named it, a round trip later. */
 export const graftAgainMs = 300;
@@ -38,6 +46,9 @@ export interface BroadcastContext {
   isCrowd(): boolean;
   /** The members of the active view that have a link. */
   neighbours(): Iterable<ReplicaId>;
+  /** Whether the peer has announced that it keeps a tree for each author. */
+  hasTrees(peer: ReplicaId): boolean;
+  roundTripMsTo(peer: ReplicaId): number | undefined;
   send(peer: ReplicaId, message: SyncMessage): void;
 }
 
@@ -47,9 +58,18 @@ interface Missing {
   dueMs: number;
 }
 
+/** Our place in one author's tree. */
+interface Tree {
+  /** The neighbour that was first with the author's last batch. It is never pruned. */
+  parent: ReplicaId | undefined;
+  /** Neighbours that get this author's batches from somebody else. */
+  readonly lazy: Set<ReplicaId>;
+}
+
 export class Broadcast {
   readonly #context: BroadcastContext;
-  readonly #lazy = new Set<ReplicaId>();
+  /** By author, the least recently used first. Without one, every neighbour is eager. */
+  readonly #trees = new Map<ReplicaId, Tree>();
   /** Recent batches, oldest first; undefined while the signature is being checked. */
   readonly #recent = new Map<Short, Batch | undefined>();
   readonly #missing = new Map<Short, Missing>();
@@ -67,38 +87,37 @@ export class Broadcast {
     return dueMs;
   }
 
-  /** The peers that get a batch at once. */
-  eager(): ReplicaId[] {
-    return [...this.#context.neighbours()].filter(peer => !this.#lazy.has(peer));
+  /** The peers that get a batch of this author at once. */
+  eager(author: ReplicaId): ReplicaId[] {
+    return [...this.#context.neighbours()].filter(peer => peer !== author && !this.#isLazy(peer, author));
   }
 
-  /** A new link begins eager: it may be the one that holds two halves together. */
-  neighbourUp(peer: ReplicaId): void {
-    this.#lazy.delete(peer);
-  }
-  neighbourDown(peer: ReplicaId): void {
-    this.#lazy.delete(peer);
+  /** A link has joined or left the overlay. A new one begins eager: it may hold two halves together. */
+  resetNeighbour(peer: ReplicaId): void {
     this.#names.delete(peer);
+    for (const tree of this.#trees.values()) {
+      tree.lazy.delete(peer);
+      if (tree.parent === peer) tree.parent = undefined;
+    }
   }
 
   /** Our own batch has been pushed to the eager neighbours. */
   pushedOwn(batch: Batch): void {
     this.#remember(shortOf(batch.id), batch);
-    if (this.#context.isCrowd()) this.#name(shortOf(batch.id), undefined);
+    if (this.#context.isCrowd()) this.#name(batch, undefined);
   }
 
   /** `peer` pushed a batch. `isNews`: we did not have it. */
-  came(peer: ReplicaId, id: BatchId, isNews: boolean): void {
+  came(peer: ReplicaId, { id, replicaId: author }: Batch, isNews: boolean): void {
     const key = shortOf(id);
     this.#missing.delete(key);
-    if (isNews && !this.#recent.has(key)) {
-      this.#remember(key, undefined);
-      this.#lazy.delete(peer);
-      return;
-    }
-    if (!this.#context.isCrowd() || this.#lazy.has(peer)) return;
-    this.#lazy.add(peer);
-    this.#context.send(peer, { type: 'prune' });
+    const isFirst = isNews && !this.#recent.has(key);
+    if (isFirst) this.#remember(key, undefined);
+    if (!this.#context.isCrowd()) return;
+    const tree = this.#treeOf(author);
+    if (isFirst) tree.parent = peer;
+    const isRedundant = tree.parent !== undefined && tree.parent !== peer;
+    if (isRedundant && this.#context.hasTrees(peer)) this.#context.send(peer, { type: 'prune', author });
   }
 
   /** The signature of a pushed batch holds. */
@@ -108,37 +127,44 @@ export class Broadcast {
     if (!this.#recent.has(key) || this.#recent.get(key) !== undefined) return;
     this.#recent.set(key, batch);
     if (!this.#context.isCrowd()) return;
-    for (const peer of this.eager())
+    for (const peer of this.eager(batch.replicaId))
       if (peer !== from) this.#context.send(peer, { type: 'push', batch: batch.bytes });
-    this.#name(key, from);
+    this.#name(batch, from);
   }
   /** The signature does not hold: `from` is no parent to wait for. */
-  forged(id: BatchId, from: ReplicaId): void {
+  forged({ id, replicaId: author }: Batch, from: ReplicaId): void {
     if (this.#recent.get(shortOf(id)) === undefined) this.#recent.delete(shortOf(id));
-    this.#lazy.add(from);
+    const tree = this.#treeOf(author);
+    tree.lazy.add(from);
+    if (tree.parent === from) tree.parent = undefined;
   }
 
   /** `peer` has these batches. */
   named(peer: ReplicaId, keys: readonly Short[]): void {
+    const roundTripMs = this.#context.roundTripMsTo(peer) ?? Infinity;
+    const waitMs = Math.min(graftAfterMs, Math.max(graftAfterMsMin, 2 * roundTripMs));
     for (const key of keys) {
       if (this.#recent.has(key)) continue;
       const missing = this.#missing.get(key);
       if (missing !== undefined) {
         if (!missing.namedBy.includes(peer)) missing.namedBy.push(peer);
       } else if (this.#missing.size < recentBatchesMax)
-        this.#missing.set(key, { namedBy: [peer], dueMs: this.#context.nowMs() + graftAfterMs });
+        this.#missing.set(key, { namedBy: [peer], dueMs: this.#context.nowMs() + waitMs });
     }
   }
-  /** `peer` wants these, and all that comes. */
+  /** `peer` wants these, and all that comes from their authors. */
   grafted(peer: ReplicaId, keys: readonly Short[]): void {
-    this.#lazy.delete(peer);
     for (const key of keys) {
       const batch = this.#recent.get(key);
-      if (batch !== undefined) this.#context.send(peer, { type: 'push', batch: batch.bytes });
+      if (batch === undefined) continue;
+      this.#trees.get(batch.replicaId)?.lazy.delete(peer);
+      this.#context.send(peer, { type: 'push', batch: batch.bytes });
     }
   }
-  pruned(peer: ReplicaId): void {
-    this.#lazy.add(peer);
+  pruned(peer: ReplicaId, author: ReplicaId | undefined): void {
+    if (author !== undefined) this.#treeOf(author).lazy.add(peer);
+    // A peer with one tree has stopped pushing to us too, even its own batches. This undoes that.
+    else this.#context.send(peer, { type: 'graft', keys: [] });
   }
 
   tick(nowMs: number): void {
@@ -157,26 +183,39 @@ export class Broadcast {
       else wanted.set(peer, [...(wanted.get(peer) ?? []), key]);
     }
     for (const [peer, keys] of wanted) {
-      this.#lazy.delete(peer);
       this.#context.send(peer, { type: 'graft', keys: keys.sort() });
     }
   }
 
-  #name(key: Short, except: ReplicaId | undefined): void {
+  #isLazy(peer: ReplicaId, author: ReplicaId): boolean {
+    return this.#trees.get(author)?.lazy.has(peer) === true;
+  }
+
+  #treeOf(author: ReplicaId): Tree {
+    const tree = this.#trees.get(author) ?? { parent: undefined, lazy: new Set() };
+    setNewest(this.#trees, author, tree, knownPeersMax);
+    return tree;
+  }
+
+  #name({ id, replicaId: author }: Batch, except: ReplicaId | undefined): void {
     for (const peer of this.#context.neighbours()) {
-      if (peer === except || !this.#lazy.has(peer)) continue;
+      if (peer === except || !this.#isLazy(peer, author)) continue;
       const keys = this.#names.get(peer) ?? new Set();
-      this.#names.set(peer, keys.add(key));
+      this.#names.set(peer, keys.add(shortOf(id)));
       this.#namesDueMs = Math.min(this.#namesDueMs, this.#context.nowMs() + nameAfterMs);
     }
   }
 
   #remember(key: Short, batch: Batch | undefined): void {
-    this.#recent.delete(key);
-    this.#recent.set(key, batch);
-    for (const [oldest] of this.#recent) {
-      if (this.#recent.size <= recentBatchesMax) break;
-      this.#recent.delete(oldest);
-    }
+    setNewest(this.#recent, key, batch, recentBatchesMax);
   }
+}
+
+/** Makes `key` the newest entry, and evicts the oldest beyond `sizeMax`. */
+function setNewest<Key, Value>(map: Map<Key, Value>, key: Key, value: Value, sizeMax: number): void {
+  map.delete(key);
+  map.set(key, value);
+  if (map.size <= sizeMax) return;
+  const [oldest = key] = map.keys();
+  map.delete(oldest);
 }

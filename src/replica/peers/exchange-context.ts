@@ -54,6 +54,7 @@ export interface ExchangeContext {
   /** What we tell membership about links, and what comes from it. */
   readonly members: LinkTableContext['members'] & {
     message(peer: ReplicaId, bytes: Uint8Array): void;
+    roundTripMsTo(peer: ReplicaId): number | undefined;
     /** Ourselves included. */
     readonly presentCount: number;
     /** Known for a member that is there. */

@@ -223,7 +223,7 @@ export class Exchange {
         this.pushes.broadcast.grafted(peer, message.keys);
         break;
       case 'prune':
-        this.pushes.broadcast.pruned(peer);
+        this.pushes.broadcast.pruned(peer, message.author);
         break;
       case 'ahead':
         this.#wallClocks.toldAhead(link, message.byMs);
@@ -263,7 +263,7 @@ export class Exchange {
     if (batch === undefined) return;
     if (batch.replicaId === peer) this.#wallClocks.stamped(link, batch.stamp.wallMs);
     this.#comparison.came(link, batch.id);
-    this.pushes.broadcast.came(peer, batch.id, !log.has(batch.id, batch) && !log.isWaiting(batch.id));
+    this.pushes.broadcast.came(peer, batch, !log.has(batch.id, batch) && !log.isWaiting(batch.id));
   }
 
   // ── Events of the replica ────────────────────────────────────────────────────────────────────────────────
@@ -273,14 +273,12 @@ export class Exchange {
     if (batch.pack === undefined) this.pushes.broadcast.admitted(batch, from);
   }
   forged(batch: Batch, from: ReplicaId): void {
-    this.pushes.broadcast.forged(batch.id, from);
+    this.pushes.broadcast.forged(batch, from);
   }
   /** The peer has joined or left the active view. */
   neighbour(peer: ReplicaId, active: boolean): void {
-    if (active) {
-      this.pushes.broadcast.neighbourUp(peer);
-      this.presence.notices.neighbourUp(peer);
-    } else this.pushes.broadcast.neighbourDown(peer);
+    this.pushes.broadcast.resetNeighbour(peer);
+    if (active) this.presence.notices.neighbourUp(peer);
   }
 
   /** Our own batch is stored, and `push` was sent. */
@@ -298,7 +296,7 @@ export class Exchange {
 
   /** Drops the presence of a member that has left or failed. */
   memberChanged(peer: ReplicaId, state: MemberState): void {
-    if (state === 'alive') this.presence.notices.memberCame(peer);
+    if (state === 'alive') this.presence.memberCame(peer);
     if (state === 'alive' || state === 'suspect') return;
     this.presence.notices.memberGone(peer);
     this.#context.presence.forget(peer);

@@ -88,6 +88,12 @@ export class PresenceExchange {
     this.notices.presenceChanged();
   }
 
+  memberCame(peer: ReplicaId): void {
+    const { members, presence } = this.#context;
+    this.notices.memberCame(peer);
+    if (members.presentCount > fullMeshMax && presence.announceTrees()) this.sendNow();
+  }
+
   /** Returns the sender's wall clock, if the update has it. */
   receive(peer: ReplicaId, update: Uint8Array): number | undefined {
     const taken = this.#context.presence.receive(peer, update);

@@ -39,7 +39,7 @@ function clientIdOf(replicaId: ReplicaId): number {
 export class Presence {
   readonly #ownId: ReplicaId;
   readonly #awareness: Awareness;
-  readonly #announced: { readonly bundles?: true; readonly packs?: true };
+  readonly #announced: { readonly bundles?: true; readonly packs?: true; trees?: true };
   /** What peers said of themselves, parsed at most once per peer. */
   readonly #parsed = new Map<
     ReplicaId,
@@ -59,6 +59,14 @@ export class Presence {
 
   set(state: PresenceState): void {
     this.#awareness.setLocalState({ ...state, ...this.#announced });
+  }
+
+  /** From now on our state says that we keep a tree for each author (`broadcast.ts`). False if it did before. */
+  announceTrees(): boolean {
+    if (this.#announced.trees) return false;
+    this.#announced.trees = true;
+    this.#awareness.setLocalStateField('trees', true);
+    return true;
   }
 
   /**

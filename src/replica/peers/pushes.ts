@@ -23,6 +23,8 @@ export class Pushes {
       nowMs: () => context.nowMs(),
       isCrowd: () => context.members.presentCount > fullMeshMax,
       neighbours: () => [...context.members.active].filter(peer => links.has(peer)),
+      hasTrees: peer => context.presence.fieldOf(peer, 'trees') === true,
+      roundTripMsTo: peer => context.members.roundTripMsTo(peer),
       send: (peer, message) => {
         const link = this.#links.get(peer);
         if (link !== undefined) send(link, 'data', message);
@@ -51,7 +53,7 @@ export class Pushes {
   #targets(): ReadonlyMap<ReplicaId, Link> {
     if (this.#context.isBehind?.() === true) return new Map();
     if (this.#context.members.presentCount <= fullMeshMax) return this.#links;
-    const eager = new Set(this.broadcast.eager());
+    const eager = new Set(this.broadcast.eager(this.#context.replicaId));
     return new Map([...this.#links].filter(([peer]) => eager.has(peer)));
   }
 }

@@ -77,12 +77,12 @@ function isElsewhere(world: World, device: Device, key: BatchKey): boolean {
 
 function isHeldElsewhere(world: World, device: Device, { replicaId, sequence, batchId }: BatchKey): boolean {
   const entry = world.ledger.entry(replicaId, sequence);
-  return entry?.id !== batchId || (entry.holders & ~(1 << device.index)) !== 0;
+  return entry?.id !== batchId || (entry.holders & ~(1n << BigInt(device.index))) !== 0n;
 }
 
 function forgetHolder(world: World, device: Device, { replicaId, sequence, batchId }: BatchKey): void {
   const entry = world.ledger.entry(replicaId, sequence);
-  if (entry?.id === batchId) entry.holders &= ~(1 << device.index);
+  if (entry?.id === batchId) entry.holders &= ~(1n << BigInt(device.index));
 }
 
 function losePower(world: World, device: Device, random: SeededRandom): void {

@@ -16,13 +16,13 @@ export interface Entry {
   wallMs: number;
   logical: number;
   /** Devices whose disk holds it: one bit each. */
-  holders: number;
+  holders: bigint;
   /** Its author heard that the disk has it: it must never be lost. */
   promised: boolean;
   /** Somebody was sent it. */
   sent: boolean;
   /** Devices whose disk held it at some time. */
-  everHeld: number;
+  everHeld: bigint;
 }
 
 export interface Log {
@@ -75,10 +75,10 @@ export class Ledger {
       ...entry,
       wallMs: 0,
       logical: 0,
-      holders: 0,
+      holders: 0n,
       promised: false,
       sent: false,
-      everHeld: 0,
+      everHeld: 0n,
     };
     entries[sequence] = noted;
     return noted;

@@ -84,10 +84,10 @@ function live(world: World): void {
  */
 function hasOwnCopies(world: World, core: readonly Node[]): boolean {
   const devices = core.map(({ device }) => device);
-  const bits = (of: typeof devices): number => of.reduce((all, { index }) => all | (1 << index), 0);
+  const bits = (of: typeof devices): bigint => of.reduce((all, { index }) => all | (1n << BigInt(index)), 0n);
   const [all, damaged] = [bits(devices), bits(devices.filter(device => device.damaged))];
   return world.ledger.logs.every(({ entries }) =>
-    entries.every(({ everHeld, holders }) => (everHeld & damaged) === 0 || (holders & all) !== 0),
+    entries.every(({ everHeld, holders }) => (everHeld & damaged) === 0n || (holders & all) !== 0n),
   );
 }
 

@@ -92,7 +92,7 @@ export class ReplicaProcess implements Process {
       random: node.random.split(`membership ${String(node.session)}`),
       session: name,
       traced: true,
-      coalesces: world.coalesces && node.index % 3 !== 2,
+      coalesces: world.coalesces ?? node.index % 3 !== 2,
       pipelines: world.pipelines,
       detectorFrom: world.detectorFrom,
       uncleanStop: !node.closedWell,
@@ -118,7 +118,7 @@ export class ReplicaProcess implements Process {
   /** After the world has taken note of it. */
   start(): void {
     const { index } = this.node;
-    this.#driver.run(this.replica.meet(PeerNetwork));
+    this.#driver.run(this.replica.meet(this.#world.peerNetworkOf?.(index) ?? PeerNetwork));
     this.act(() => this.replica.open({ name: `Node ${String(index)}`, colour: 1 + (index % 12) }));
     this.session.setOnline(this.node.online);
     this.#beat(this.#random.fraction() * tickEveryMs);

@@ -9,7 +9,7 @@ const planOf = (name: string, seed: string, minutes = 0.5) => {
   return plan;
 };
 
-const LONG = new Set(['many-logs', 'busy']);
+const LONG = new Set(['many-logs', 'busy', 'class']);
 
 for (const { name, invariant } of scenarios)
   test(`${name}: ${invariant}`, { tags: LONG.has(name) ? 'rest' : [] }, () => {

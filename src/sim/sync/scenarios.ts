@@ -114,6 +114,23 @@ export const scenarios: readonly Scenario[] = [
   },
 
   still(
+    'class',
+    '9 to 40 members, of whom 3 to 8 type, with lost links, crashes and partitions',
+    converges,
+    random => {
+      const typing = 3 + random.below(6);
+      const reader = { ...writer, editsPerS: 0 };
+      return {
+        nodes: apart(9 + Math.floor(32 * random.fraction() ** 2)).map(node =>
+          node.device < typing ? node : { ...node, workload: reader },
+        ),
+        latencyMs: [20, 30],
+        mix: mixOf(['partition', 2], ['switch', 2], ['shape', 2], ['offline', 1], ['crash', 1], ['close', 1]),
+        everyMs: 1500,
+      };
+    },
+  ),
+  still(
     'the-network-is-reliable',
     'links that lose, repeat and reorder up to a third',
     converges,

@@ -18,7 +18,7 @@ import type { Node } from '../node.ts';
 import type { Shape } from './plan.ts';
 import { ReplicaProcess } from './replica-process.ts';
 import { stock } from './visitors.ts';
-import { World } from './world.ts';
+import { World, type WorldOptions } from './world.ts';
 
 /** A message of a replica, when it leaves. */
 export interface Sent {
@@ -64,7 +64,7 @@ export class Peer {
   }
 }
 
-export interface SceneOptions {
+export interface SceneOptions extends Pick<WorldOptions, 'coalesces' | 'pipelines' | 'peerNetworkOf'> {
   readonly seed?: number | string;
   /** Replicas, each on a device of its own. */
   readonly replicas?: number;
@@ -72,7 +72,6 @@ export interface SceneOptions {
    * Without the checkers, for measurements: with many logs they take more than the replicas.
    */
   readonly isUnwatched?: boolean;
-  readonly pipelines?: boolean;
 }
 
 const lookEveryMs = 50;
@@ -82,10 +81,12 @@ export class Scene {
   readonly peers: Peer[] = [];
   /** For a test that wants to see every message that is sent. */
   onSend: ((sent: Sent) => void) | undefined;
+  /** For one that wants to see each change that a replica shows. */
+  onShown: ((reader: number, changes: readonly TextChange[]) => void) | undefined;
   readonly #cut = new Set<string>();
   readonly #shapes = new Map<string, Shape>();
 
-  constructor({ seed = 1, replicas = 0, isUnwatched = false, pipelines = false }: SceneOptions = {}) {
+  constructor({ seed = 1, replicas = 0, isUnwatched = false, ...options }: SceneOptions = {}) {
     const plan = {
       seed: `scene ${String(seed)}`,
       nodes: [],
@@ -107,12 +108,13 @@ export class Scene {
           sending: (process, bytes, linkId) => {
             this.#sending(process, bytes, linkId);
           },
+          shown: (process, _documentId, changes) => this.onShown?.(process.node.index, changes),
           traced: (process, event) => {
             if (event.type === 'link-down') this.peers[process.node.index]?.linksEnded.push(event.reason);
           },
         },
       ],
-      { pipelines },
+      options,
     );
     for (let device = 0; device < replicas; device++) this.add({ device });
   }

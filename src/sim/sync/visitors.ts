@@ -20,8 +20,8 @@ export function stock(
   for (const { replicaId, sequence, id } of batches) {
     const entry =
       ledger.entry(replicaId, sequence) ?? ledger.note(replicaId, sequence, { id, past: undefined });
-    entry.holders |= 1 << index;
-    entry.everHeld |= 1 << index;
+    entry.holders |= 1n << BigInt(index);
+    entry.everHeld |= 1n << BigInt(index);
   }
   const rows = batches.map(({ id: batchId, ...batch }) => ({ ...batch, batchId }));
   const last = rows.findLast(({ replicaId }) => replicaId === own);

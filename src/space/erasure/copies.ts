@@ -6,6 +6,7 @@
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { type OpId, opKey } from '../../crdt/context.ts';
 import { type EditEntry, pathOf } from '../../crdt/document/messages.ts';
+import { isOverwritten } from '../pages/conflicts.ts';
 import { isShown, treesOf } from './contents.ts';
 import { editsOf } from './offer.ts';
 import { hashOf, noteIdOf, type Editor, tidyNote, tidyThread } from './tidy.ts';
@@ -98,6 +99,7 @@ function isNewEntry(
     .map(version => fieldsOf(version)[1])
     .filter(one => typeof one === 'string');
   const shown = merged.text(page as DocumentId);
+  if (isOverwritten(shown, key)) return false;
   const place = shown.slice(
     shown.indexOf({ id: first, assoc: 1 }) ?? 0,
     shown.indexOf({ id: parseOpId(end) ?? first, assoc: -1 }) ?? 0,

@@ -15,6 +15,8 @@ export interface AddOptions extends FileOptions {
 }
 
 export class Files {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'Files';
   /** @internal */
   readonly driver: FileDriver;
   readonly #files = new Map<string, SpaceFile>();

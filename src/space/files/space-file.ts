@@ -58,6 +58,8 @@ export function edit(driver: FileDriver, edits: (document: Document) => void): v
 }
 
 export class SpaceFile {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'SpaceFile';
   /** SHA-256 over the size and the hashes of the pieces: the same content has the same id. */
   readonly id: string;
   readonly #driver: FileDriver;

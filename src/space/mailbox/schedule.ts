@@ -10,6 +10,8 @@ import { MailboxWatch } from './watch.ts';
 const quietMs = 2000;
 /** A phone closes a page without asking, and may give it no time to upload then. */
 const mobileQuietMs = 400;
+/** Every member of a large room has this many links. */
+const crowdLinksMin = 5;
 /** Others upload their changes themselves. After one to two times this long, anybody does. */
 const leftToAuthorMs = 6000;
 /** Somebody who never pauses uploads this often. */
@@ -105,9 +107,10 @@ export class MailboxSchedule {
   }
 
   #pauseMs({ type, sinceMs }: Exclude<Pending, { type: 'none' }>): number {
-    const { jobs, runtime } = this.#context;
-    const pauseMs =
-      type === 'own' ? this.#quietMs : leftToAuthorMs + runtime.platform.random.below(leftToAuthorMs);
+    const { jobs, replica, runtime } = this.#context;
+    // In a class, phones would use up their address's rate. There, others have each key, and upload it if need be.
+    const ownMs = [...replica.links].length >= crowdLinksMin ? quietMs : this.#quietMs;
+    const pauseMs = type === 'own' ? ownMs : leftToAuthorMs + runtime.platform.random.below(leftToAuthorMs);
     return Math.min(pauseMs, sinceMs + delayMaxMs - jobs.nowMs);
   }
 

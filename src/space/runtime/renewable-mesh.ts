@@ -12,7 +12,7 @@ import { TransientFailure } from './failures.ts';
 /** The links in one room. */
 export type RoomMesh = Transport &
   Pick<Mesh, 'tick' | 'routeOf' | 'sendNote' | 'setOnline' | 'setLink' | 'refusals'> &
-  Partial<Pick<Mesh, 'isClear' | 'leftOnOutbox'>>;
+  Partial<Pick<Mesh, 'isClear' | 'leftOnOutbox' | 'checkLinks'>>;
 
 interface Stay<Inner> {
   readonly create: () => Promise<Inner>;
@@ -65,6 +65,9 @@ export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transpo
   }
   setLink(linkId: LinkId, on: boolean): void {
     this.inner?.setLink(linkId, on);
+  }
+  checkLinks(): void {
+    this.inner?.checkLinks?.();
   }
   tick(): void {
     this.inner?.tick();

@@ -299,7 +299,10 @@ export class SpaceRuntime {
     for (const service of this.#services) service.onEffect?.(effect);
   }
   #onHostEvent(event: HostEvent): void {
-    if (event === 'connectivity') this.setOnline(this.#isSwitchedOn);
+    if (event === 'connectivity') {
+      this.setOnline(this.#isSwitchedOn);
+      this.platform.network.mesh.checkLinks();
+    }
     if (event === 'visibility') this.driver.setAway(!this.platform.host.isVisible());
     for (const service of this.#services) service.onHostEvent?.(event);
     if (event === 'unload') void this.stop();

@@ -13,6 +13,8 @@ import type { RuntimeOptions, SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { Erasure } from '../erasure/erasure.ts';
 
 export class LocksService implements Locks, Service {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'Locks';
   /** Undefined until the code is loaded. */
   loaded: SpaceLocks | undefined;
   erasure: Erasure | undefined;

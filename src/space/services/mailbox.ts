@@ -35,6 +35,8 @@ interface KeySession {
 }
 
 export class MailboxService implements Mailbox, Service {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'Mailbox';
   readonly #runtime: SpaceRuntime;
   readonly #shared: Omit<MailboxContext, 'replica' | 'jobs'>;
   readonly #subscribers = new Set<() => void>();

@@ -5,6 +5,8 @@ import { StoreFailure } from './failure.ts';
 
 /** A lock of the store. Its lease is renewed until it is released or the space is closed. */
 export class StoreLock {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'StoreLock';
   /**
    * Later holders have greater tokens, compared as strings. Send it with each write to a resource
    * outside the store, and have that refuse a token below the greatest that it has seen.

@@ -80,6 +80,8 @@ export interface SagaState<Input = Value> {
 }
 
 export class Saga<Input = Value> {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'Saga';
   readonly #connection: StoreConnection;
   readonly #plan: SagaPlan;
 

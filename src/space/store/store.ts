@@ -71,6 +71,8 @@ export interface RelayOptions extends LockOptions {
 }
 
 export class Store {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'Store';
   readonly #connection: StoreConnection;
   readonly #deciderNames = new Map<string, string>();
 

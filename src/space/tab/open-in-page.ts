@@ -30,6 +30,12 @@ export async function openInPage(
   signalingUrls: readonly string[],
   options: RuntimeOptions,
 ): Promise<SpaceRuntime> {
+  if ('isSecureContext' in globalThis && !isSecureContext)
+    throw new OpenFailure(
+      'unsupported',
+      new MissingInBrowser('a secure context'),
+      'serve this page over https, or from localhost. Over plain http, browsers withhold WebCrypto and Web Locks',
+    );
   // If the browser cannot say, it has promised nothing.
   const persisted = storageManager()
     .persisted()

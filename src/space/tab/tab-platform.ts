@@ -126,6 +126,17 @@ function diskOf({ profiles, slot, record: { spaceId } }: TabStorage, courier: Co
   };
 }
 
+/** Android goes from Wi-Fi to mobile without ever being offline. `change` also fires for each new estimate of speed. */
+function onNetworkType(changed: () => void, signal: AbortSignal): void {
+  const { connection } = navigator as { connection?: EventTarget & { readonly type?: string } };
+  let type = connection?.type;
+  const compare = (): void => {
+    if (connection?.type !== type) changed();
+    type = connection?.type;
+  };
+  connection?.addEventListener('change', compare, { signal });
+}
+
 function hostOf(spaceId: SpaceId): Host {
   return {
     isOnline: () => navigator.onLine,
@@ -138,6 +149,7 @@ function hostOf(spaceId: SpaceId): Host {
     watch: (notify, signal) => {
       for (const type of ['online', 'offline'])
         addEventListener(type, () => notify('connectivity'), { signal });
+      onNetworkType(() => notify('connectivity'), signal);
       addEventListener('pagehide', () => notify('unload'), { signal });
       document.addEventListener('visibilitychange', () => notify('visibility'), { signal });
       document.addEventListener('freeze', () => notify('freeze'), { signal });

@@ -5,6 +5,8 @@ import { checkTopic, type Transient } from './transient.ts';
 
 /** Messages are never stored, and reach only members that are present now: at most once, in order. */
 export class Messages {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'Messages';
   readonly #transient: Transient;
 
   /** @internal */

@@ -70,6 +70,8 @@ function checkArguments(roomName: unknown, doc: Doc, options: Partial<ProviderOp
  * ```
  */
 export class PeerloomProvider {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'PeerloomProvider';
   readonly roomName: string;
   readonly doc: Doc;
   readonly awareness: Awareness;

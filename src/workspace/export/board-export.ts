@@ -1,4 +1,5 @@
 /** A board as Markdown and as a table. */
+import { shownText } from '../text/shown-text.ts';
 import { literal, literalLines } from './literal.ts';
 import type { Table } from './tables.ts';
 import type { Board, Card } from '../model/board.ts';
@@ -6,14 +7,9 @@ import { cardFields, columnsOf, describe } from '../model/fields.ts';
 
 const { Note, Comments, Tags: _tags, People: _people, ...stateFields } = cardFields;
 
-/** A link to a file, a picture or a document. Its address means nothing on paper. */
-const internalLink = /!?\[((?:\\.|[^[\]\\])*)\]\(<?peerloom:[^)\n]*\)/g;
-
-/** With the names of files and documents in place of the links to them. */
+/** With the notes as people see them. */
 export const boardAsPaper = (name: string, board: Board): string =>
-  boardAsMarkdown(name, board, text =>
-    text.replace(internalLink, (_, label: string) => label.replace(/\\(.)/g, '$1')),
-  );
+  boardAsMarkdown(name, board, text => shownText(text, { hasMarkers: true, labels: 'all' }).text);
 
 export function boardAsMarkdown(name: string, { columns }: Board, shown = (text: string) => text): string {
   const lines = [`# ${literal(name)}`];
@@ -26,11 +22,11 @@ export function boardAsMarkdown(name: string, { columns }: Board, shown = (text:
       );
       const about = [...card.tags.map(literal), ...people, ...state].join(', ');
       lines.push(`- ${literal(card.title) || 'Untitled'}${about === '' ? '' : ` (${about})`}`);
-      const text = [Note(card), Comments(card)].filter(Boolean).join('\n\n');
+      const text = [shown(Note(card)), Comments(card)].filter(Boolean).join('\n\n');
       if (text.trim() === '') continue;
       lines.push('');
       // A note may have many thousand lines.
-      for (const line of literalLines(shown(text))) lines.push(line === '' ? '' : `  ${line}`);
+      for (const line of literalLines(text)) lines.push(line === '' ? '' : `  ${line}`);
     }
   }
   return `${lines.join('\n')}\n`;

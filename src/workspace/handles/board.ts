@@ -21,7 +21,6 @@ import {
   cardReader,
   changeTags,
   fillCard,
-  isDay,
   moveCard,
   moveColumn,
   readBoard,
@@ -30,6 +29,7 @@ import {
   withComments,
 } from '../model/board.ts';
 import { addComment, cardCommentLengthMax, readComments } from '../model/card-comments.ts';
+import { cardValues, isDay, mapCardValues, readCardValues, type CardValueKey } from '../model/card-values.ts';
 import { isLive, nodeOf } from '../model/edits.ts';
 import { Note, noteLengthMax } from '../model/notes.ts';
 import type { StoredPerson } from '../model/people.ts';
@@ -43,6 +43,8 @@ export interface CardFields {
   readonly people: readonly string[];
   /** A day, such as `2027-01-02`. */
   readonly due: string | null;
+  /** The card is finished, so its due date no longer warns. Snapshots always have it. */
+  readonly done?: boolean;
   readonly archived: boolean;
 }
 export interface CardSnapshot extends CardFields {
@@ -83,15 +85,14 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
   /** Adds it at the end of the column, and returns its id. */
   addCard(column: string, fields: Partial<CardFields> & { readonly title: string }): string {
     checkCard(fields);
-    const { title, note = '', tags = [], people = [], due, archived } = fields;
+    const { title, note = '', tags = [], people = [] } = fields;
     checkText('title', title);
     const parent = this.#column(column).id;
     const content = {
       note,
       tags,
       people: people.map(name => this.#person(name)),
-      due: due ?? undefined,
-      isArchived: archived,
+      ...readCardValues(key => fields[key]),
     };
     return this.transact(document => {
       const id = addCard(document, parent, title);
@@ -104,7 +105,7 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
   /** Writes only what differs, so concurrent changes of other fields, tags and words are kept. */
   updateCard(card: string, fields: Partial<CardFields>): void {
     checkCard(fields);
-    const { title, note, tags, people, due, archived } = fields;
+    const { title, note, tags, people } = fields;
     const { id } = this.#card(card);
     const directory = this.context.directory();
     const before = cardReader(this.document, { directory, noteOf: () => '' })(id);
@@ -114,8 +115,10 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
         if (title !== undefined && cleanTitle(title) !== before.title)
           document.tree(boardTree).set(id, 'title', cleanTitle(title));
         if (tags !== undefined) changeTags(id, before.tags, tags)(document);
-        if (due !== undefined) setCardValue(id, 'due', due)(document);
-        if (archived !== undefined) setCardValue(id, 'archived', archived || null)(document);
+        for (const { key } of cardValues) {
+          const value = fields[key];
+          if (value !== undefined) setCardValue(id, key, value === false ? null : value)(document);
+        }
         for (const person of before.people)
           if (!names.includes(person.name)) assign(id, person, false, directory)(document);
         for (const name of names)
@@ -159,14 +162,16 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
     const columns = this.#board().columns.map(column => ({
       id: column.key,
       title: column.title,
-      cards: column.cards.map(({ id, key, title, note, tags, people, due = null, isArchived = false }) => ({
+      cards: column.cards.map(({ id, key, title, note, tags, people, ...values }) => ({
         id: key,
         title,
         note,
         tags,
         people: people.map(({ name }) => name),
-        due,
-        archived: isArchived,
+        ...(mapCardValues(
+          'key',
+          ({ property, type }) => values[property] ?? (type === 'day' ? null : false),
+        ) as Pick<CardFields, CardValueKey>),
         comments: readComments(this.document, id, directory).map(({ by, wallMs, text }) => ({
           name: by.name,
           at: new Date(wallMs).toISOString(),
@@ -219,13 +224,25 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
 
 function checkCard(fields: Partial<CardFields>): void {
   // `id` and `comments` are ignored, so that a changed snapshot can be passed back.
-  checkKeys('a card', fields, ['title', 'note', 'tags', 'people', 'due', 'archived', 'id', 'comments']);
-  const { title = '', note = '', tags = [], people = [], due = null, archived = false } = fields;
+  checkKeys('a card', fields, [
+    'title',
+    'note',
+    'tags',
+    'people',
+    ...cardValues.map(({ key }) => key),
+    'id',
+    'comments',
+  ]);
+  const { title = '', note = '', tags = [], people = [] } = fields;
   checkText('title', title);
   checkText('note', note, noteLengthMax);
   checkTexts('tags', tags);
   checkTexts('people', people);
-  checkOneOf('archived', archived, [true, false]);
-  if (due !== null && !(isDay(due) && isCalendarDay(due)))
-    throw new RangeError(`due must be a day such as 2027-01-02, or null; got ${JSON.stringify(due)}`);
+  for (const { key, type } of cardValues) {
+    const value = fields[key];
+    if (value === undefined) continue;
+    if (type === 'flag') checkOneOf(key, value, [true, false]);
+    else if (value !== null && !(isDay(value) && isCalendarDay(value)))
+      throw new RangeError(`${key} must be a day such as 2027-01-02, or null; got ${JSON.stringify(value)}`);
+  }
 }

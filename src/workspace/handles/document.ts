@@ -39,6 +39,8 @@ export interface Commitments {
 }
 
 export abstract class DocumentHandle<Snapshot> {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'DocumentHandle';
   abstract readonly kind: DocumentKind;
   /** @internal */
   protected readonly context: WorkspaceContext;

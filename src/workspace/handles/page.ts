@@ -1,5 +1,5 @@
 import type { SpaceText } from '../../space/space-text.ts';
-import { exportedMarkdown } from '../model/shown-markdown.ts';
+import { exportedMarkdown } from '../../space/pages/shown-markdown.ts';
 import { DocumentHandle } from './document.ts';
 
 export interface PageSnapshot {

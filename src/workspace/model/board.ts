@@ -16,11 +16,18 @@ import { Directory, encodePerson, personIn, type StoredPerson } from './people.t
 import { isLive, moveNode, setMember, together, type Edit, setValue } from './edits.ts';
 import { noteLengthMax } from './notes.ts';
 import { cardCommentsMap, readComments, type CardComment } from './card-comments.ts';
+import {
+  cardValueEntries,
+  cardValues,
+  readCardValues,
+  type CardValueKey,
+  type CardValues,
+} from './card-values.ts';
 
 export const boardTree = 'board';
 export const defaultColumns = ['To do', 'Doing', 'Done'] as const;
 
-export interface Card {
+export interface Card extends CardValues {
   readonly id: OpId;
   /** The same as text, for keys and attributes. */
   readonly key: string;
@@ -28,12 +35,6 @@ export interface Card {
   readonly note: string;
   readonly tags: readonly string[];
   readonly people: readonly StoredPerson[];
-  /** A day, such as `2027-01-02`: the same in every time zone. */
-  readonly due?: string | undefined;
-  /** Its due date is met. */
-  readonly isDone?: boolean | undefined;
-  /** Hidden from its column. Older versions still show it there. */
-  readonly isArchived?: boolean | undefined;
   readonly commentCount?: number;
   /** Only after `withComments`. */
   readonly comments?: readonly CardComment[];
@@ -56,9 +57,6 @@ export interface BoardContext {
   readonly noteOf: (card: OpId) => string;
 }
 
-export const isDay = (value: Value | undefined): value is string =>
-  typeof value === 'string' && /^\d{4}-\d\d-\d\d$/.test(value) && !Number.isNaN(Date.parse(value));
-
 const nodes = (document: Document) => document.tree(boardTree);
 
 /** Without a context, notes and names are as the document stores them. */
@@ -69,11 +67,9 @@ export function cardReader(document: Document, context?: BoardContext): (id: OpI
   const commented = new Set(document.map(cardCommentsMap).keys());
   const directory = context?.directory ?? new Directory();
   return id => {
-    const [key, due] = [keyOf(id), tree.get(id, 'due')];
+    const key = keyOf(id);
     return {
-      ...(isDay(due) && { due }),
-      ...(tree.get(id, 'done') === true && { isDone: true }),
-      ...(tree.get(id, 'archived') === true && { isArchived: true }),
+      ...readCardValues(name => tree.get(id, name)),
       ...(commented.has(key) && { commentCount: document.map(cardCommentsMap).list(key).length }),
       id,
       key,
@@ -126,8 +122,8 @@ function setsIn(document: Document, name: 'tags' | 'people'): (card: string) => 
 }
 
 function saysSame(a: Card, b: Card): boolean {
-  if (a.title !== b.title || a.note !== b.note || a.due !== b.due || a.isDone !== b.isDone) return false;
-  if (a.isArchived !== b.isArchived || a.commentCount !== b.commentCount) return false;
+  if (a.title !== b.title || a.note !== b.note || a.commentCount !== b.commentCount) return false;
+  if (cardValues.some(({ property }) => a[property] !== b[property])) return false;
   const plain = a.tags.length + b.tags.length + a.people.length + b.people.length === 0;
   return plain || JSON.stringify([a.tags, a.people]) === JSON.stringify([b.tags, b.people]);
 }
@@ -156,25 +152,17 @@ export const moveColumn = (column: OpId, index: number): Edit =>
   moveNode(boardTree, column, { parent: 'root', index });
 
 /** Null clears it. */
-export const setCardValue = (id: OpId, key: 'due' | 'done' | 'archived', value: Value): Edit =>
+export const setCardValue = (id: OpId, key: CardValueKey, value: Value): Edit =>
   setValue({ tree: boardTree, id }, key, value);
 
 /** Gives a new card all but its title and comments. The note becomes a text when someone opens it. */
 export function fillCard(
   document: Document,
   id: OpId,
-  {
-    note,
-    tags,
-    people,
-    due,
-    isDone,
-    isArchived,
-  }: Pick<Card, 'isDone' | 'note' | 'tags' | 'people' | 'due' | 'isArchived'>,
+  card: CardValues & Pick<Card, 'note' | 'tags' | 'people'>,
 ): void {
-  if (isDay(due)) nodes(document).set(id, 'due', due);
-  if (isDone === true) nodes(document).set(id, 'done', true);
-  if (isArchived === true) nodes(document).set(id, 'archived', true);
+  const { note, tags, people } = card;
+  for (const [key, value] of cardValueEntries(card)) nodes(document).set(id, key, value);
   if (note !== '') nodes(document).set(id, 'note', note.slice(0, noteLengthMax));
   changeTags(id, [], tags)(document);
   for (const person of people) document.map('people').orSet(keyOf(id)).add(encodePerson(person));

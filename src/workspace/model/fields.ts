@@ -1,8 +1,9 @@
 /**
  * What a card, an answer and a slot hold beside their title. Search, print, export, the list of
- * deleted items and Review all read these tables, so a new field is one line here.
+ * deleted items and Review all read these tables, so a new field is one line here, or in `card-values.ts`.
  */
 import type { Card } from './board.ts';
+import { cardValues, mapCardValues } from './card-values.ts';
 
 /** By label: the field as text, which is empty if the item has none. */
 export type Fields<Item> = Readonly<Record<string, (item: Item) => string>>;
@@ -13,9 +14,10 @@ export const cardFields = {
   Note: ({ note }) => note,
   Tags: ({ tags }) => tags.join(', '),
   People: ({ people }) => people.map(({ name }) => name).join(', '),
-  Due: ({ due = '' }) => due,
-  Done: ({ isDone }) => yesIf(isDone),
-  Archived: ({ isArchived }) => yesIf(isArchived),
+  ...mapCardValues('label', ({ property }) => (card: Card) => {
+    const value = card[property];
+    return typeof value === 'string' ? value : yesIf(value);
+  }),
   Comments: ({ comments = [] }) => comments.map(({ by, text }) => `${by.name}: ${text}`).join('\n'),
 } satisfies Fields<Card>;
 
@@ -68,10 +70,8 @@ export function columnsOf<Item>(
  * The last-writer-wins values of items and of documents, by stored key, with what people call them.
  * Review offers one that lost to a concurrent write, and What's new reports a change.
  */
-export const registerFields: ReadonlyMap<string, string> = new Map([
-  ['due', 'due date'],
-  ['done', 'done mark'],
-  ['archived', 'archive mark'],
+export const registerFields: ReadonlyMap<string, string> = new Map<string, string>([
+  ...cardValues.map(({ key, noun }) => [key, noun] as const),
   ['when', 'name or time'],
   ['places', 'number of places'],
   ['limit', 'limit per person'],

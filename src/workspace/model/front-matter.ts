@@ -13,15 +13,15 @@ interface Form {
   readonly more: RegExp;
 }
 const yaml: Form = {
-  end: /^(?:---|\.\.\.)[ \t]*$/,
+  end: /^(?:---|\.\.\.)[ \t\r]*$/,
   key: /^[^\s:#\-][^:]*:(?:\s|$)/,
   more: /^(?:\s|#|-\s|[\]}]|$)/,
 };
-const toml: Form = { end: /^\+\+\+[ \t]*$/, key: /^[\w."-]+\s*=/, more: /^(?:\s|#|[[\]}]|$)/ };
+const toml: Form = { end: /^\+\+\+[ \t\r]*$/, key: /^[\w."-]+\s*=/, more: /^(?:\s|#|[[\]}]|$)/ };
 
 /** Where it ends, behind its last dash; 0: the page has none. */
 export function frontMatterEnd(text: string): number {
-  const [, fence] = /^(---|\+\+\+)[ \t]*\n/.exec(text) ?? [];
+  const [, fence] = /^(---|\+\+\+)[ \t\r]*\n/.exec(text) ?? [];
   if (fence === undefined) return 0;
   const form = fence === '---' ? yaml : toml;
   let hasKey = false;

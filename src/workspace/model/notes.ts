@@ -24,7 +24,7 @@ import { keyOf, textValue } from '../../ui/values.ts';
 import { noteIdPrefix } from './note-ids.ts';
 import { isPartOf } from './is-part-of.ts';
 import type { NoteSession, NoteText, Values } from './session.ts';
-import { exportedMarkdown } from './shown-markdown.ts';
+import { exportedMarkdown } from '../../space/pages/shown-markdown.ts';
 
 /** The stored value of a note, in UTF-16 units. The text may be longer. */
 export const noteLengthMax = 20_000;

@@ -1,27 +1,20 @@
 /** What a document is called if it has no name of its own. */
+import { shownText } from '../text/shown-text.ts';
 import { frontMatterEnd } from './front-matter.ts';
 
 /** The words of a line without its Markdown marks; undefined: it has none. */
 function wordsOf(line: string): string | undefined {
-  // A line may be as long as a book, and these rules go over it several times.
-  const plain = line
+  // A line may be as long as a book.
+  const markdown = line
     .slice(0, 400)
-    // A number in a heading is part of it, as in "4. März".
-    .replace(/^\s*(?:>\s*|[-*+]\s+(?:\[[ xX]\]\s+)?|\d+[.)]\s+)*(?:#{1,6}\s+)?/u, '')
+    .trim()
+    // Other programs' links and tags, in an imported page.
     .replace(/\[\[(?:[^[\]|]*\|)?([^[\]]*)\]\](?!\()/g, '$1')
-    // Pictures first: one may be the words of a link.
-    .replace(/!\[([^[\]]*)\]\([^)]*\)?/g, (all, words: string, _at: number, text: string) =>
-      all === text ? words : '',
-    )
-    .replace(
-      /\[((?:\\.|[^[\]\\])*)\](?:\((?:[^()]|\([^()]*\))*\)?|\[[^[\]]*\])|<\/?(?:a|b|i|em|img|span|strong)\b[^>]*>/g,
-      '$1',
-    )
-    .replace(/\s+#+\s*$/u, '')
-    .replace(/(?<!\\)([*`~]{1,3}|(?<![\p{L}\p{N}])_{1,3})(\S(?:.*?\S)??)\1/gu, '$2')
-    .replace(/(?<![\\\p{L}\p{N}])([*_`~]{1,3})(\S(?:.*?\S)??)\1/gu, '$2')
-    .replace(/\\([!-/:-@[-`{-~])/g, '$1')
-    .trim();
+    .replace(/(?<!\\)<\/?(?:a|b|i|em|img|span|strong)\b[^>]*>/g, '')
+    // The cut may have taken the end of an address.
+    .replace(/\]\([^)]*$/, ']()');
+  const wordsWith = (labels: 'links' | 'all'): string => shownText(markdown, { labels }).text.trim();
+  const plain = wordsWith('links') || (markdown.lastIndexOf('![') === 0 ? wordsWith('all') : '');
   return /[\p{L}\p{N}]/u.test(plain) ? plain : undefined;
 }
 

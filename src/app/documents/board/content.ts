@@ -1,4 +1,5 @@
 import type { DocumentId } from '../../../base/ids.ts';
+import { shownText } from '../../../workspace/text/shown-text.ts';
 import type { Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
@@ -19,6 +20,7 @@ import { directoryOf, selfOf } from '../../people/directory.ts';
 import { contextOf } from './items.ts';
 import { boardAsMarkdown, boardAsPaper, boardTables } from '../../../workspace/export/board-export.ts';
 import { cardFields, searchable } from '../../../workspace/model/fields.ts';
+import { cardValueEntries } from '../../../workspace/model/card-values.ts';
 import { dueOf } from './card-face.ts';
 import type { Upcoming } from '../kind.ts';
 
@@ -63,9 +65,7 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
       note: card.note,
       tags: card.tags,
       people: card.people.map(({ name }) => name),
-      ...(card.due !== undefined && { due: card.due }),
-      ...(card.isDone === true && { done: true }),
-      ...(card.isArchived === true && { archived: true }),
+      ...Object.fromEntries(cardValueEntries(card)),
       ...(card.commentCount !== undefined && {
         comments: card.comments?.map(({ by, wallMs, text }) => ({
           name: by.name,
@@ -84,7 +84,9 @@ export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
     ...cards.map(card => ({
       key: card.key,
       from: 0,
-      text: [card.title, ...searchable<Card>(cardFields, card)].join(' · '),
+      text: [card.title, ...searchable<Card>(cardFields, { ...card, note: shownText(card.note).text })].join(
+        ' · ',
+      ),
     })),
   ]);
 }

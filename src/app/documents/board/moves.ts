@@ -21,6 +21,7 @@ import { isLive, nodeOf, trashNode } from '../../../workspace/model/edits.ts';
 import { Note, noteLengthMax } from '../../../workspace/model/notes.ts';
 import { addToReview, targetKey } from '../../../workspace/model/review.ts';
 import { addCard, addColumn, boardTree, cardReader, fillCard } from '../../../workspace/model/board.ts';
+import { cardValueEntries } from '../../../workspace/model/card-values.ts';
 import { addComment, readComments } from '../../../workspace/model/card-comments.ts';
 
 export interface CardRef {
@@ -56,8 +57,10 @@ function contentOf(session: SpaceSession, { documentId, id }: CardRef) {
     due,
     isArchived,
     comments.map(({ text }) => text),
-    // Only if set, so that the hashes of earlier moves still match.
-    ...(card.isDone === true ? ['done'] : []),
+    // Later fields count only if set, so that the hashes of earlier moves still match.
+    ...cardValueEntries(card)
+      .filter(([key]) => key !== 'due' && key !== 'archived')
+      .map(([key, value]) => (value === true ? key : [key, value])),
   ];
   return {
     ...card,

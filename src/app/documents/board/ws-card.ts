@@ -200,7 +200,7 @@ export class WsCard extends LitElement {
           }}
         />
       </label>
-      <label class="row" ?hidden=${card.due === undefined}
+      <label class="row" ?hidden=${card.due === undefined && card.isDone !== true}
         ><span>${words.done}</span>
         <input
           class="done"

@@ -1,7 +1,8 @@
 /** A page is already Markdown. */
 import type { DocumentId } from '../../../base/ids.ts';
-import { exportedMarkdown } from '../../../workspace/model/shown-markdown.ts';
-import { partsOfPage, type Part } from '../search-parts.ts';
+import { exportedMarkdown } from '../../../space/pages/shown-markdown.ts';
+import { pageViewOf } from '../../../workspace/text/shown-text.ts';
+import { type Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 
 export function begin(): void {
@@ -20,5 +21,7 @@ export function asJson(session: SpaceSession, documentId: DocumentId): { readonl
   return { text: exportedMarkdown(session, documentId) };
 }
 export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
-  return partsOfPage(session.pageOf(documentId).text());
+  return [
+    { key: '', from: 0, text: session.pageOf(documentId).text(), view: pageViewOf(session, documentId) },
+  ];
 }

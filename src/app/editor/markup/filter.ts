@@ -12,20 +12,17 @@ import { EditorView } from '@codemirror/view';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
 import { wordsFrom } from '../block-marks.ts';
 import { completeEdit, extentOf, isVerbatim, regionAround, type Completion } from './complete-edit.ts';
+import { asOneKey, editContextOf, composed, endComposed, isComposed, onComposition } from './composed.ts';
 import { fenceOf, isRule, prefixOf } from './layout.ts';
-import { readRoles } from './read.ts';
-import { restoreMarkup } from './restore.ts';
-import { textOf, unitsOf } from './roles.ts';
-import { escapesFor } from './typed-text.ts';
+import { escapesFor, literalSigns } from './typed-text.ts';
 import { emphasisAt, endTypingOnLeave, setTyping, typing } from './typing-state.ts';
 
 /** Marks a transaction whose command has called `completeEdit` itself. */
 export const isComplete = Annotation.define<true>();
-const compositionEnded = Annotation.define<true>();
 
 /** An edit of more text than this goes through as it is. */
 const regionUnitsMax = 100_000;
-const isTooLarge = (state: EditorState, stretch: Stretch, added = 0): boolean => {
+export const isTooLarge = (state: EditorState, stretch: Stretch, added = 0): boolean => {
   const { from, to } = regionAround(state, stretch);
   return to - from + added > regionUnitsMax;
 };
@@ -38,7 +35,7 @@ function isPlain({ startState: { doc } }: Transaction, { from, to }: Stretch, in
   const lead = line.text.slice(0, at);
   return (
     to <= line.to &&
-    !/[\n*_~`[\]()\\:]/.test(around) &&
+    !/[\n*_~`[\]()\\:;>]/.test(around) &&
     /\p{L}(?!\])|\|/u.test(lead) &&
     lead.lastIndexOf('](') <= lead.lastIndexOf(')')
   );
@@ -58,17 +55,25 @@ function completeTyping(transaction: Transaction, from: number, to: number): Tra
   const known = startState.field(typing);
   const text = newDoc.sliceString(from, to);
   const typed = { from: Math.min(from, known?.from ?? from), to, styles: known?.styles ?? {} };
-  // Changing the text beside a composition would interrupt the input method.
-  if (transaction.isUserEvent('input.type.compose') && startState.selection.main.empty)
-    return [{ effects: setTyping.of(typed), sequential: true }];
+
   // Backticks are meant to turn markup into text.
   const line = startState.doc.lineAt(from);
   const isInWords =
     from >= line.from + prefixOf(line.text).length && !isRule(line.text) && !fenceOf(line.text);
   if (text.trim() === '`' && isInWords && startState.selection.main.empty) return [];
 
+  // A third dash makes a rule of two that were text.
+  if (line.text === '\\--' && text === '-')
+    return [{ changes: { from: line.from, to: line.from + 1, insert: '\n' }, sequential: true }];
+  // A cell's field has escaped these already.
+  const signs = transaction.isUserEvent('input.type.cell')
+    ? []
+    : literalSigns(line.text.slice(0, from - line.from), text);
   const escapes = ChangeSet.of(
-    escapesFor(newDoc, typed, line.text).map(at => ({ from: at, insert: '\\' })),
+    [...escapesFor(newDoc, typed, line.text), ...signs.map(at => line.from + at)].map(at => ({
+      from: at,
+      insert: '\\',
+    })),
     newDoc.length,
   );
   const stretch = { from: escapes.mapPos(typed.from, -1), to: escapes.mapPos(to, -1) };
@@ -81,16 +86,10 @@ function completeTyping(transaction: Transaction, from: number, to: number): Tra
     restyled: Object.keys(styles).length > 0 || changes.empty ? [{ ...stretch, styles }] : [],
   });
   const specs = [{ changes: escapes, sequential: true }, specOf(completion, newSelection.map(escapes))];
-  // A cell's field types the space again that has gone into its padding.
-  const padding = completion.changes.mapPos(stretch.to, 1);
-  if (
-    known &&
-    text.startsWith(' ') &&
-    transaction.isUserEvent('input.type.cell') &&
-    newDoc.sliceString(to, to + 3) === '  |'
-  )
-    specs.push({ changes: { from: padding, to: padding + 1 }, sequential: true });
-  const undecided = /(?:[*_~#+-]+|[ .,:;!?("']+)$/.exec(newDoc.sliceString(typed.from, to))?.[0];
+
+  const undecided = /(?:[*_~#+-]+|[ .,:;!?("'、。，！？：「」（）]+)$/.exec(
+    newDoc.sliceString(typed.from, to),
+  )?.[0];
   if (undecided === undefined) return specs;
   const caret = completion.mapCaret(stretch.to);
   // A space cannot end a pair, nor can punctuation before a word. It goes behind, and the next letter takes it back in.
@@ -129,8 +128,7 @@ function completeOther(transaction: Transaction, origin: 'pasted' | 'command'): 
 function complete(transaction: Transaction): TransactionSpec[] {
   const { startState, changes, docChanged, newDoc } = transaction;
   const known = startState.field(typing, false);
-  if (known && transaction.annotation(compositionEnded))
-    return completeTyping(transaction, known.from, known.to);
+  if (isComposed(transaction)) return [];
   if (!docChanged || !['input', 'delete', 'move'].some(event => transaction.isUserEvent(event))) return [];
   if (transaction.isUserEvent('input.table') || transaction.annotation(isComplete)) return [];
   const extent = extentOf(changes);
@@ -144,19 +142,35 @@ function complete(transaction: Transaction): TransactionSpec[] {
   return completeOther(transaction, isPasted ? 'pasted' : 'command');
 }
 
-/** Copied text takes along both halves of each pair that it has a part of. */
-function completeCopy(text: string, state: EditorState): string {
-  const { main } = state.selection;
-  const { from, to } = main.empty ? state.doc.lineAt(main.head) : main;
-  if (text !== state.sliceDoc(from, to) || isVerbatim(state, main) || isTooLarge(state, main)) return text;
-  const region = regionAround(state, main);
-  const units = unitsOf(state.sliceDoc(region.from, region.to));
-  const roles = readRoles(units);
-  const copied = units.slice(from - region.from, to - region.from);
-  // Part of an address is copied as text.
-  if (copied.every(unit => roles.get(unit) === roles.get(copied[0])) && !/[*_~`[\]\\]/.test(text))
-    return text;
-  return textOf(restoreMarkup({ units: copied, deleted: new Set(), roles, survives: () => true }));
+/** Does for a composed word what would have been done for its keys. */
+function completeComposition(view: EditorView): void {
+  const typed = asOneKey(view.state);
+  if (typed !== undefined && !view.compositionStarted)
+    view.dispatch(
+      { effects: endComposed.of(null), annotations: isComplete.of(true), userEvent: 'input.complete' },
+      ...complete(typed),
+    );
+}
+
+/** For a button that is pressed while the keyboard still composes. Losing the focus commits the word. */
+export function commitComposition(view: EditorView): void {
+  if (view.compositionStarted) {
+    view.contentDOM.blur();
+    view.focus();
+  }
+  completeComposition(view);
+}
+
+function prepareComposition(view: EditorView): void {
+  const { from, to, head, empty } = view.state.selection.main;
+  // A browser that composes in the page would lose its word when the elements around it are drawn anew.
+  if (!editContextOf(view) && !view.state.readOnly && /[\n*_~`[\]\\]/.test(view.state.sliceDoc(from, to))) {
+    view.dispatch({ changes: { from, to }, userEvent: 'input.type.compose' });
+    return;
+  }
+  const anchor = wordsFrom(view.state, view.state.doc.lineAt(head));
+  if (empty && head < anchor && view.state.field(typing) === undefined)
+    view.dispatch({ selection: { anchor } });
 }
 
 /** An undo, or someone else's edit, can leave the caret before or in a line's prefix. Words belong behind it. */
@@ -191,7 +205,10 @@ const typeOverSelection = EditorView.domEventHandlers({
   beforeinput({ inputType, data, isComposing }, view) {
     const { state } = view;
     const { from, to } = state.selection.main;
-    if (inputType !== 'insertText' || !data || isComposing || state.readOnly || from === to) return false;
+    if (inputType !== 'insertText' || !data || isComposing || view.compositionStarted || state.readOnly)
+      return false;
+    // Beside hidden markup, the browser does not know on which side of it the caret is.
+    if (from === to && !/[*_~`[\])\\]/.test(state.sliceDoc(Math.max(0, from - 1), to + 1))) return false;
     const insertion = (): Transaction =>
       state.update(state.replaceSelection(data), { scrollIntoView: true, userEvent: 'input.type' });
     if (!state.facet(EditorView.inputHandler).some(handle => handle(view, from, to, data, insertion)))
@@ -209,14 +226,11 @@ export const markupFilter: Extension = [
     const specs = complete(transaction);
     return specs.length > 0 ? [transaction, ...specs] : transaction;
   }),
-  EditorView.clipboardOutputFilter.of(completeCopy),
-  EditorView.domEventObservers({
-    compositionend(_event, view) {
-      // CodeMirror reads the last change of a composition after this event.
-      setTimeout(() => {
-        if (!view.compositionStarted && view.state.field(typing, false))
-          view.dispatch({ annotations: compositionEnded.of(true) });
-      }, 60);
-    },
+  composed,
+  onComposition('compositionstart', prepareComposition),
+  onComposition('compositionend', view => {
+    queueMicrotask(() => completeComposition(view));
+    // Safari reports the last change after this event.
+    setTimeout(() => view.dom.isConnected && completeComposition(view), 60);
   }),
 ];

@@ -1,7 +1,7 @@
 /** Keys act on the words, not on the markup beside the caret. These bindings move the caret past it, and leave the key to the usual ones. */
 import { Prec, type Extension } from '@codemirror/state';
 import { keymap, type Command, type EditorView } from '@codemirror/view';
-import { inlineUnitsMax } from '../syntax/parser.ts';
+import { inlineUnitsMax } from '../../../workspace/text/syntax/parser.ts';
 import { isVerbatim } from './complete-edit.ts';
 import { fenceOf, isRow } from './layout.ts';
 import { readInline } from './read.ts';

@@ -119,3 +119,11 @@ export function withContext(doc: Text, { from, to }: Stretch): Stretch {
   };
   return { from: edge(from, -1).from, to: edge(to, 1).to };
 }
+
+/** Whether nothing but the line's prefix is before this position. */
+export function beginsLine(doc: Text, at: number): boolean {
+  const { from, text } = doc.lineAt(at);
+  return text.slice(prefixOf(text).length, at - from).trim() === '';
+}
+
+export const isEmptyLine = ({ text }: { readonly text: string }): boolean => text === '' || text === '\r';

@@ -44,6 +44,10 @@ async function afterKeys(marked: string, keys: string): Promise<string> {
 }
 
 test.each([
+  ['\\\\nas\\club\\_old', '\\\\\\\\nas\\\\club\\\\_old'],
+  ['Thanks\n--\nAna', 'Thanks\n\\--\nAna'],
+  ['Thanks\n---\nAna', 'Thanks\n\n---\nAna'],
+  ['Ana <a@b.org> &copy;', 'Ana \\<a@b.org> \\&copy;'],
   ['2*3*4', '2\\*3\\*4'],
   ['2**3 or 4**5', '2\\*\\*3 or 4\\*\\*5'],
   ['(a)*(b)*(c)', '(a)\\*(b)\\*(c)'],
@@ -78,6 +82,20 @@ test.each([
   ['‸', '{Mod-b}a b{Mod-i} c{Mod-i}{Mod-b} d', '**a b _c_** d'],
   ['‸', '{Mod-b}2*3', '**2\\*3**'],
   ['‸', '{Mod-i}a{Backspace}', ''],
+  [
+    '‸**ab** [c](www.d.org) e',
+    '{ArrowRight}1{ArrowRight}{ArrowRight}{ArrowRight}2{ArrowRight}3',
+    '**a1b** [c2](www.d.org) 3e',
+  ],
+  ['2\\*3‸', '{ArrowLeft}{ArrowLeft}0{ArrowRight}1', '20\\*13'],
+  ['[a‸](www.d.org)', '{ArrowRight}b', '[a](www.d.org)b'],
+  ['**‸a‸** b', '{cut}{End} {paste}', ' b **a**'],
+  ['‸a\r\nb', '{End}c{ArrowRight}d', 'ac\r\ndb'],
+  ['a\r\n‸b', '{Backspace}', 'ab'],
+  ['a‸\r\nb', '{Delete}', 'ab'],
+  [table('a | b‸'), '{Tab}{Mod-b}Total', `${table('a | b')}\n| **Total** |  |`],
+  [table('a‸ | b'), ' **c** d', table('a **c** d | b')],
+  [table('a‸ | **b**'), '{Tab}{Mod-a}cd', table('a | **cd**')],
   ['a‸', '{Mod-b}\nb', 'a\nb'],
   ['**a‸b**', '\nc', '**a**\n**cb**'],
   ['- [a‸b](c)', '\n', '- [a](c)\n- [b](c)'],
@@ -141,7 +159,7 @@ test('leaving the editor finishes a shortcut', async () => {
 
 test('pasted Markdown is stored unchanged', async () => {
   const page = open('‸');
-  const markdown = '3. a*b*c\n3. **d\n   e**\n\n[f]: g\n\nH\n---\n\n    - i';
+  const markdown = '1. *a* [b][f]\n2. **d\n   e**\n\n[f]: g\n\nH\n---\n\n    - i';
   const clipboard = new DataTransfer();
   clipboard.setData('text/plain', markdown);
   await useClipboard('paste', clipboard);

@@ -1,6 +1,6 @@
 /** Reads the role of each character from Markdown. */
 import { fileIdIn } from '../../../space/files/address.ts';
-import { inlineSign, markdownParser } from '../syntax/parser.ts';
+import { inlineSign, markdownParser } from '../../../workspace/text/syntax/parser.ts';
 import { definitionPattern, layoutOf, passagesOf } from './layout.ts';
 import { assign, kinds, textOf, type Role, type Roles, type Span, type Unit } from './roles.ts';
 

@@ -1,5 +1,5 @@
 /** Makes edited or merged Markdown parse as its characters' roles say. It deletes and inserts only markup and line breaks. */
-import { inlineUnitsMax } from '../syntax/parser.ts';
+import { inlineUnitsMax } from '../../../workspace/text/syntax/parser.ts';
 import { stylesOf } from './delimiters.ts';
 import { layoutOf, passagesOf } from './layout.ts';
 import { escapeLineStarts, removeObstacles, restoreFences, restorePrefixes } from './restore-blocks.ts';

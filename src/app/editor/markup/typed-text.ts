@@ -1,22 +1,21 @@
 /** Ordinary writing that Markdown would take for markup: `2*3*4`, `Spieler*innen`, `17. April`, `[Ana]: agreed`. */
 import type { Line, Text } from '@codemirror/state';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
+import { isReferredTo, starsInWords } from '../../../workspace/text/stored-text.ts';
 import { definitionPattern, prefixOf } from './layout.ts';
 import { readInline } from './read.ts';
 import { unitsOf } from './roles.ts';
 
-const starsInWord = /(?<=[\p{L}\p{M}\p{N})])\*+(?=[\p{L}\p{N}(])/gu;
-/** These scripts put no space around emphasis. */
-const unspaced = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Hangul}\p{sc=Thai}]/u;
 /** The text ends in code or an address, where a backslash would stay. */
 const endsVerbatim = (text: string): boolean =>
-  text.split(/`+/).length % 2 === 0 || /:\/\/|www\.|\]\(/.test(text.split(/[\s)]/).at(-1) ?? '');
+  text.replace(/\\[\\`]/g, '').split(/`+/).length % 2 === 0 ||
+  /:\/\/|www\.|\]\(/.test(text.split(/[\s)]/).at(-1) ?? '');
 
 function literalStars({ text, from: start }: Line, { from, to }: Stretch): number[] {
-  return [...text.matchAll(starsInWord)].flatMap(({ index, 0: { length } }) => {
+  return starsInWords(text).flatMap(({ from: index, to: end }) => {
+    const length = end - index;
     if (start + index < from || start + index + length > to) return [];
-    if (unspaced.test(text.slice(index - 1, index + length + 1)) || endsVerbatim(text.slice(0, index)))
-      return [];
+    if (endsVerbatim(text.slice(0, index))) return [];
     const units = unitsOf(text);
     const { roles } = readInline(units);
     // Until a letter is typed behind them, they may be about to close a shortcut. `**bold**s` is one too.
@@ -29,7 +28,7 @@ function literalStars({ text, from: start }: Line, { from, to }: Stretch): numbe
 }
 
 /** The number that an item on this line would be drawn with, if it goes on with a list; otherwise 1. */
-function nextNumber(doc: Text, { number }: Line, lead: string): number {
+export function nextNumber(doc: Text, { number }: Line, lead: string): number {
   let next = 1;
   let count = 0;
   for (let n = number - 1; n > 0; n--) {
@@ -62,9 +61,20 @@ export function escapesFor(doc: Text, typed: Stretch, old: string): number[] {
 
   const [, label] = definitionPattern.exec(line.text.slice(prefix.length)) ?? [];
   if (label !== undefined && !definitionPattern.test(old.slice(prefixOf(old).length))) {
-    const page = doc.toString().toLowerCase();
-    const isReferredTo = [`]${label}`, `${label}[]`].some(use => page.includes(use.toLowerCase()));
-    if (!isReferredTo) escapes.push(line.from + line.text.indexOf('[', prefix.length));
+    if (!isReferredTo(doc.toString(), label)) escapes.push(line.from + line.text.indexOf('[', prefix.length));
   }
+  // Two dashes above a signature would make a heading of the line before them.
+  const isBelowWords = line.number > 1 && doc.line(line.number - 1).text.trim() !== '';
+  if (isBelowWords && /^(?:--|=+)\s*$/.test(line.text)) escapes.push(line.from);
   return escapes;
+}
+
+/** Backslashes, and what would vanish as an entity, a tag or the brackets of an address. `lead`: the line before `text`. */
+export function literalSigns(lead: string, text: string): number[] {
+  const line = lead + text;
+  const backslashes = [...text.matchAll(/\\/g)].map(({ index }) => lead.length + index);
+  const tags = [...line.matchAll(/(?<!\\)(?:&#?\w{1,31};|<[^\s<>@:]+[@:][^\s<>]+>|<\/?[a-z]+\/?>)/gi)]
+    .filter(({ index, 0: { length } }) => index + length > lead.length)
+    .map(({ index }) => index);
+  return [...backslashes, ...tags].filter(at => !endsVerbatim(line.slice(0, at)));
 }

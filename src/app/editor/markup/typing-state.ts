@@ -55,3 +55,9 @@ export function emphasisAt(state: EditorState, at: number): Styles {
       styles[node.name] = state.sliceDoc(node.from, node.firstChild?.to);
   return styles;
 }
+
+/** For an edit that only prepares the next key: the styles that were chosen for it go on at `at`. */
+export function keepTyping(state: EditorState, at: number): StateEffect<unknown> {
+  const styles = state.field(typing, false)?.styles;
+  return setTyping.of(styles && { from: at, to: at, styles });
+}

@@ -5,7 +5,7 @@ import { formatting } from '../../page/writing-aids.ts';
 import { PlainPage } from '../../testing/plain-page.ts';
 import { PlainSession, PlainValues } from '../../testing/plain-session.ts';
 import { openEditor } from '../editor.ts';
-import { shownMarkdown } from '../../../workspace/model/shown-markdown.ts';
+import { shownMarkdown } from '../../../space/pages/shown-markdown.ts';
 import { editTable } from '../../tables/editing.ts';
 import { beginThread } from '../../comments/comments.ts';
 import { replica } from '../../testing/plain-status.ts';

@@ -6,9 +6,13 @@
 import { ChangeSet, Transaction, type Extension } from '@codemirror/state';
 import { EditorView, ViewPlugin, runScopeHandlers, type ViewUpdate } from '@codemirror/view';
 import { changesBetween } from '../../../replica/documents/changes-between.ts';
+import type { Stretch } from '../../../space/codemirror/composition.ts';
+import { shownInline } from '../../../workspace/text/shown-text.ts';
 import { cleanText } from '../../documents/markdown-files.ts';
-import { isOurs } from '../own-copy.ts';
-import { isBlankRow, markdownOfCell, rowLine, textOfCell, type Cell } from '../table-cells.ts';
+import { hasEmphasis } from '../emphasis.ts';
+import { keepTyping } from '../markup/typing-state.ts';
+import { ownMarkdown, writeCopy } from '../transfer/copy.ts';
+import { isBlankRow, markdownOfCell, rowLine, type Cell } from '../table-cells.ts';
 import {
   addRow,
   claimRow,
@@ -22,9 +26,10 @@ import {
   structural,
   type TableEdit,
 } from '../table-edits.ts';
+import { markdownOfPaste } from '../transfer/paste.ts';
 import { drawCellMarks, mirrorField } from './cell-marks.ts';
 import { CellSelection, copiedCells } from './cell-selection.ts';
-import { changeOfField, fieldText, offsetInMarkdown, withoutBlocks } from './cell-text.ts';
+import { changeOfField, CaretText, asCell, contentOfField, inOneCell, typedInCell } from './cell-text.ts';
 import { caretCell, elementOfCell, ordersField, redrawAround } from './tables.ts';
 
 /** The scope of key bindings that also work in a cell. */
@@ -51,7 +56,7 @@ class CellEditor {
   readonly #cells: CellSelection;
   /** The person has changed the open cell since it was opened. */
   #hasWritten = false;
-  /** The Markdown that the field stands for. */
+  /** The shown text that the field stands for. */
   #known = '';
   /** During a composition the field must not change, so others' edits of the cell wait here. */
   #held: { readonly changes: ChangeSet; readonly text: string } | undefined;
@@ -65,11 +70,8 @@ class CellEditor {
     input.addEventListener('input', () => this.#write());
     input.addEventListener('keydown', event => this.#key(event));
     input.addEventListener('paste', event => this.#paste(event));
-    input.addEventListener('copy', event => this.#cells.copy(event));
-    input.addEventListener('cut', event => {
-      this.#cells.copy(event);
-      this.#clearSelectedCells();
-    });
+    input.addEventListener('copy', event => this.#copy(event));
+    input.addEventListener('cut', event => this.#copy(event));
     for (const type of ['select', 'selectionchange', 'pointerup', 'keyup'])
       input.addEventListener(type, () => this.#select());
     input.addEventListener('beforeinput', event => {
@@ -79,6 +81,7 @@ class CellEditor {
       revert(view, event.inputType);
     });
     input.addEventListener('compositionstart', () => {
+      this.#clearSelectedCells();
       this.#held = { changes: ChangeSet.empty(this.#known.length), text: this.#known };
     });
     input.addEventListener('compositionend', () => {
@@ -124,9 +127,10 @@ class CellEditor {
     const [view, input] = [this.#view, this.#input];
     const { doc, selection, readOnly } = view.state;
     const cell = caretCell(view.state);
-    const [element, range] = [cell && elementOfCell(view, cell), cell && textOfCell(doc, cell)];
-    if (!cell || !element || !range || readOnly) return false;
-    const text = doc.sliceString(range.from, range.to);
+    const element = cell && elementOfCell(view, cell);
+    const content = CaretText.of(view.state);
+    if (!cell || !element || !content || readOnly) return false;
+    const { text, range, selected } = content;
     if (input.parentElement !== element) {
       // If its table was drawn anew, the field keeps a space that is not in the text yet.
       if (input.isConnected) this.#close();
@@ -135,7 +139,7 @@ class CellEditor {
       element.append(input);
     }
     const column = `column ${String(cell.column + 1)}`;
-    const heading = markdownOfCell(doc, { ...cell, row: 0 });
+    const heading = shownInline(markdownOfCell(doc, { ...cell, row: 0 })).text;
     input.ariaLabel =
       cell.row === 0 ? `Heading of ${column}` : `${heading || column}, row ${String(cell.row)}`;
     if (this.#held !== undefined)
@@ -144,16 +148,17 @@ class CellEditor {
       // Spaces at the end are padding in Markdown, but the person may be about to type on after them.
       const spaces = /(?<! ) *$/.exec(input.value)?.[0] ?? '';
       const isAfterSpaces =
-        selection.main.from >= range.to && spaces !== '' && input.selectionStart === input.value.length;
+        selected.from === text.length &&
+        !text.endsWith(' ') &&
+        spaces !== '' &&
+        input.selectionStart === input.value.length;
       const value =
-        fieldText(text) +
-        (isAfterSpaces || (selection.main.from > range.to && input.value !== '') ? spaces || ' ' : '');
+        text + (isAfterSpaces || (selection.main.from > range.to && input.value !== '') ? spaces || ' ' : '');
       if (input.value !== value) input.value = value;
       this.#known = text;
-      const offset = (at: number): number =>
-        at >= range.to ? value.length : fieldText(text.slice(0, Math.max(0, at - range.from))).length;
-      const { from, to, head } = selection.main;
-      input.setSelectionRange(offset(from), offset(to), head < to ? 'backward' : 'forward');
+      const offset = (at: number): number => (at === text.length ? value.length : at);
+      const { to, head } = selection.main;
+      input.setSelectionRange(offset(selected.from), offset(selected.to), head < to ? 'backward' : 'forward');
     }
     input.focus({ preventScroll: true });
     mirrorField(input);
@@ -164,6 +169,7 @@ class CellEditor {
 
   /** Widens the column in two steps only, and adds lines as needed, since each change lays out the whole table. */
   #fit(): void {
+    this.#style();
     const { parentElement, value } = this.#input;
     const width = value.length > 16 ? 'min(320px, 70vw)' : 'calc(16ch + 24px)';
     if (value.length > 6 && parentElement !== null && parentElement.style.minWidth !== width) {
@@ -197,14 +203,24 @@ class CellEditor {
     drawCellMarks(this.#view);
   }
 
-  /** The field's selection, for a cell whose text begins at `from`. */
-  #selection(from: number): { anchor: number; head: number } {
-    const { value, selectionStart, selectionEnd, selectionDirection } = this.#input;
-    const [start = 0, end = 0] = [selectionStart, selectionEnd].map(at => {
-      const offset = offsetInMarkdown(this.#known, value.slice(0, at).replace(/^[^\S\n]+/, '').length);
-      return from + (this.#held?.changes.mapPos(offset) ?? offset);
-    });
-    return selectionDirection === 'backward' ? { anchor: end, head: start } : { anchor: start, head: end };
+  /** A range of the field in the cell's present text. */
+  #pastHeld({ from, to }: Stretch): Stretch {
+    const changes = this.#held?.changes;
+    if (changes === undefined) return { from, to };
+    const end = changes.mapPos(Math.min(to, changes.length), -1);
+    return { from: Math.min(end, changes.mapPos(Math.min(from, changes.length), 1)), to: end };
+  }
+
+  /** A field has one style, so it takes those that all of its text has. */
+  #style(): void {
+    const { state } = this.#view;
+    const content = CaretText.of(state);
+    const words = content?.words;
+    const styles = (['bold', 'italic'] as const).filter(
+      kind => words !== undefined && hasEmphasis(state, words, kind),
+    );
+    const className = styles.map(kind => `md-${kind}`).join(' ');
+    if (this.#input.className !== className) this.#input.className = className;
   }
 
   #dispatch(spec: Parameters<EditorView['dispatch']>[0]): void {
@@ -217,57 +233,66 @@ class CellEditor {
   }
 
   #select(): void {
-    const { state } = this.#view;
-    const cell = caretCell(state);
-    const range = cell && textOfCell(state.doc, cell);
-    if (range === undefined || !this.#hasFocus) return;
-    const [selection, { anchor, head }] = [this.#selection(range.from), state.selection.main];
-    if (selection.anchor !== anchor || selection.head !== head) this.#dispatch({ selection });
+    const content = CaretText.of(this.#view.state);
+    const field = contentOfField(this.#input, this.#known);
+    // The browser may report a new selection before the new text.
+    if (content === undefined || !this.#hasFocus || field.text !== this.#known) return;
+    const { from, to } = content.toStored(this.#pastHeld(field));
+    const { main } = this.#view.state.selection;
+    if (from === main.from && to === main.to) return;
+    this.#dispatch({
+      selection:
+        this.#input.selectionDirection === 'backward'
+          ? { anchor: to, head: from }
+          : { anchor: from, head: to },
+    });
   }
 
-  #write(userEvent = 'input.type.cell'): void {
+  /** Makes the caret's row ready to be written in. */
+  #prepare(hasWords: boolean): CaretText | undefined {
     const view = this.#view;
-    this.#cells.clear();
-    if (/[\S\n]/.test(this.#input.value)) this.#claimRow();
+    if (hasWords) this.#claimRow();
     const cell = caretCell(view.state);
-    if (cell === undefined) return;
+    if (cell === undefined) return undefined;
     // Without outer pipes, an emptied cell would vanish.
     const completion = view.state.changes(completeRow(rowLine(view.state.doc, cell.table, cell.row), 0));
     if (!completion.empty) this.#dispatch({ changes: completion });
-    const range = textOfCell(view.state.doc, cell);
-    if (range === undefined) return;
+    return CaretText.of(view.state);
+  }
+
+  #write(): void {
+    const view = this.#view;
+    this.#cells.clear();
+    const field = contentOfField(this.#input, this.#known);
+    const content = this.#prepare(field.text !== '');
     const held = this.#held?.changes;
-    const { from, to } = view.state.selection.main;
-    const selected = held?.empty === false ? undefined : { from: from - range.from, to: to - range.from };
-    const { changes: own, text } = changeOfField(this.#known, this.#input.value, selected, !this.#hasWritten);
-    this.#hasWritten ||= !own.empty;
-    const mapped = held === undefined ? own : own.map(held, true);
-    const changes: { from: number; to?: number; insert: string }[] = [];
-    mapped.iterChanges((from, to, _from, _to, insert) =>
-      changes.push({ from: range.from + from, to: range.from + to, insert: insert.toString() }),
-    );
-    if (text.endsWith('\\') && view.state.sliceDoc(range.to, range.to + 1) === '|')
-      changes.push({ from: range.to, insert: ' ' });
-    this.#known = text;
-    this.#held = held && {
-      changes: held.map(own),
-      text: mapped.apply(view.state.doc.slice(range.from, range.to)).toString(),
-    };
-    this.#dispatch({ changes, selection: this.#selection(range.from), userEvent });
-    // A filter of the editor may have written something else, such as an escape.
-    const written = caretCell(view.state) && markdownOfCell(view.state.doc, cell);
-    if (written !== (this.#held?.text ?? text) || fieldText(text).trim() !== this.#input.value.trim())
-      this.open();
+    const own =
+      content &&
+      changeOfField(
+        this.#known,
+        field,
+        held?.empty === false ? undefined : content.selected,
+        !this.#hasWritten,
+      );
+    if (content === undefined || own === undefined) return;
+    this.#hasWritten = true;
+    const replaced = this.#pastHeld(own);
+    const stored = content.toStored(replaced);
+    const changes = view.state.changes(typedInCell(view.state, content.range.from, stored, own.insert));
+    const text = content.text.slice(0, replaced.from) + own.insert + content.text.slice(replaced.to);
+    this.#known = field.text;
+    this.#held = held && { changes: held.map(ChangeSet.of(own, held.length)), text };
+    this.#dispatch({
+      changes,
+      selection: { anchor: changes.mapPos(stored.to, 1) },
+      userEvent: 'input.type.cell',
+    });
+    // The key may have completed a shortcut, whose signs then leave the field.
+    if (CaretText.of(view.state)?.text === text) this.#select();
+    else this.open();
     this.#fit();
     // A table that has grown too large is shown as text.
     if (!this.#input.isConnected) focusCaret(view);
-  }
-
-  /** A space at the end of the field is not in the text yet. Marks that are typed next belong after it. */
-  #writeSpace(): void {
-    const { value, selectionStart } = this.#input;
-    if (selectionStart === value.length && /\S $/.test(value))
-      this.#dispatch(this.#view.state.replaceSelection(' '));
   }
 
   /** Someone who has just emptied the row by typing is correcting it, and keeps it. */
@@ -275,7 +300,9 @@ class CellEditor {
     const { state } = this.#view;
     const cell = caretCell(state);
     const spec = cell && !this.#hasWritten && isBlankRow(state.doc, cell) ? claimRow(state, cell) : undefined;
-    if (spec !== undefined) this.#dispatch(spec);
+    if (spec === undefined) return;
+    this.#dispatch(spec);
+    this.#dispatch({ effects: keepTyping(state, this.#view.state.selection.main.head) });
   }
 
   /** False if no rectangle of cells is selected. */
@@ -285,26 +312,51 @@ class CellEditor {
     return cells !== undefined;
   }
 
-  #paste(event: ClipboardEvent): void {
-    const text = cleanText(event.clipboardData?.getData('text/plain') ?? '');
-    const html = event.clipboardData?.getData('text/html') ?? '';
-    // A spreadsheet's single column has no tabs, but comes with a table in HTML.
-    const isCells = !isOurs({ html }) && (text.includes('\t') || (/\n./.test(text) && /<table/i.test(html)));
+  #copy(event: ClipboardEvent): void {
+    this.#select();
+    const { state } = this.#view;
+    if (this.#cells.selected()) this.#cells.copy(event);
+    else if (state.selection.main.empty || event.clipboardData === null) return;
+    else writeCopy(event.clipboardData, state, state.selection.main);
     event.preventDefault();
-    if (text === '') return;
+    if (event.type === 'cut' && !this.#clearSelectedCells()) this.#type('');
+  }
+
+  #paste(event: ClipboardEvent): void {
+    const view = this.#view;
+    const { clipboardData: data } = event;
+    const text = cleanText(data?.getData('text/plain') ?? '');
+    event.preventDefault();
+    if (data === null || text === '') return;
+    // A spreadsheet's single column has no tabs, but comes with a table in HTML.
+    const isCells =
+      ownMarkdown(data) === undefined &&
+      (text.includes('\t') || (/\n./.test(text) && /<table/i.test(data.getData('text/html'))));
     this.#select();
     this.#clearSelectedCells();
-    if (isCells) {
-      this.#claimRow();
-      editTable(this.#view, fillCells(copiedCells(text)));
-    } else this.#type((isOurs({ html }) ? withoutBlocks(text) : text).replace(/\n+$/, ''));
+    this.#prepare(true);
+    this.#hasWritten = true;
+    if (isCells) editTable(view, fillCells(copiedCells(text)));
+    else {
+      const markdown = markdownOfPaste(view.state, data).replace(/\n+$/, '');
+      // Spaces at the ends of the field are not in the text yet.
+      const { value, selectionStart, selectionEnd } = this.#input;
+      const before = selectionStart === value.length && /\S $/.test(value) ? ' ' : '';
+      const after = selectionEnd === 0 && /^ \S/.test(value) ? ' ' : '';
+      this.#input.value = value.trim();
+      view.dispatch(
+        view.state.replaceSelection(
+          before + (ownMarkdown(data) === undefined ? inOneCell(markdown) : asCell(markdown)) + after,
+        ),
+        { userEvent: 'input.paste' },
+      );
+    }
   }
 
   #type(text: string): void {
     const input = this.#input;
     input.setRangeText(text, input.selectionStart, input.selectionEnd, 'end');
-    // Pasted delimiters belong to each other. Taken as typed, they would pair with those beside the caret.
-    this.#write(/^[*_~]|[*_~]$/.test(text) ? 'input.paste' : undefined);
+    this.#write();
   }
 
   #key(event: KeyboardEvent): void {
@@ -330,7 +382,7 @@ class CellEditor {
     }
     const isEditorKey =
       event.key === 'F2' || ((event.ctrlKey || event.metaKey) && /^[zybi]$/i.test(event.key));
-    if (isEditorKey && /[bi]/i.test(event.key)) this.#writeSpace();
+
     if (runScopeHandlers(view, event, isEditorKey ? 'editor' : cellKeys)) return true;
     const arrow = isPlain && !altKey ? this.#arrowOut(key) : undefined;
     if (arrow !== undefined && shiftKey) {

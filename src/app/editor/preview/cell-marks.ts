@@ -3,6 +3,7 @@ import { Facet, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
 import { widgetRects } from '../../../space/codemirror/remote-cursors.ts';
+import { shownInline } from '../../../workspace/text/shown-text.ts';
 import { cellsIn, isDelimiterRow, cellIn, textOfCell, type Cell } from '../table-cells.ts';
 import { cellAt, drawnTables, elementOfCell, redrawAround } from './tables.ts';
 
@@ -33,34 +34,24 @@ export function mirrorField(field: HTMLTextAreaElement | null): void {
   content.textContent = field.value.replace(/\n$/, '\n ');
 }
 
-/** What a cell shows is its Markdown less the syntax, so the two can be aligned character by character. */
-function pointAt(content: Element, markdown: string, offset: number): [Node, number] {
-  const isField = mirrored.has(content);
-  const source = markdown
-    .replace(/<br\s*\/?>/gi, found => (isField ? '\n' : '').padStart(found.length, '\0'))
-    .replace(/\]\([^)]*\)/g, found => (isField ? found : '\0'.repeat(found.length)));
-  const walker = document.createTreeWalker(content, NodeFilter.SHOW_TEXT);
-  let last: [Node, number] = [content, 0];
-  let at = 0;
+/** The point at an offset in a cell's shown text. */
+function pointAt(content: Element, offset: number): [Node, number] {
+  const walker = document.createTreeWalker(content);
+  let left = offset;
   for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
     if (node.parentElement?.closest('[data-added]')) continue;
-    const text = node.nodeValue ?? '';
-    for (let index = 0; index < text.length; index++) {
-      at = Math.max(at, source.indexOf(text.charAt(index), at));
-      if (at >= offset) return at === offset || last[0] === content ? [node, index] : last;
-      at++;
-      last = [node, index + 1];
-    }
+    if (node instanceof Text && left <= node.length) return [node, Math.max(0, left)];
+    left -= node instanceof Text ? node.length : Number(node.nodeName === 'BR');
   }
-  return last;
+  return [content, content.childNodes.length];
 }
 
 function rangeIn({ state }: EditorView, cell: Cell, content: Element, { from, to }: Stretch): Range {
   const text = textOfCell(state.doc, cell) ?? { from, to };
-  const markdown = state.sliceDoc(text.from, text.to);
+  const shown = shownInline(state.sliceDoc(text.from, text.to));
   const range = new Range();
-  range.setStart(...pointAt(content, markdown, from - text.from));
-  range.setEnd(...pointAt(content, markdown, to - text.from));
+  range.setStart(...pointAt(content, shown.toShown(from - text.from)));
+  range.setEnd(...pointAt(content, shown.toShown(to - text.from)));
   return range;
 }
 
@@ -106,7 +97,8 @@ export function drawCellMarks(view: EditorView): void {
     const content = contentOf(element);
     if (content === null) continue;
     signatures.set(content, signature);
-    for (const mark of marks) {
+    // From the end, since a mark may replace its text by a longer one.
+    for (const mark of marks.toSorted((a, b) => b.from - a.from)) {
       const range = rangeIn(view, cell, content, mark);
       const wrapper = document.createElement('span');
       wrapper.toggleAttribute('data-cell-mark', true);

@@ -4,8 +4,13 @@
  */
 import type { ChangeDesc } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
+import { shownInline } from '../../../workspace/text/shown-text.ts';
+import { literalWords } from '../../../workspace/text/stored-text.ts';
+import { versionsIn } from '../shown.ts';
 import { cellsBetween, markdownOfCell, textOfCell, type Cell } from '../table-cells.ts';
 import { goTo } from '../table-edits.ts';
+import { markdownIn } from '../transfer/copy.ts';
+import { inOneCell } from './cell-text.ts';
 import { cellContent } from './table-dom.ts';
 import { caretCell, cellAt, cellOfNode, elementOfCell } from './tables.ts';
 
@@ -16,8 +21,7 @@ export function copiedCells(text: string): string[][] {
     .replace(/\n?$/, '\n')
     .matchAll(/(?:"((?:[^"]|"")*)"|([^\t\n]*))([\t\n])/g)) {
     const value = (quoted?.replaceAll('""', '"') ?? bare).replace(/[^\S\n]+/g, ' ').trim();
-    const escaped = /^https?:[^\s|\\]+$/.test(value) ? value : value.replace(/[\\`*_~[\]<|]/g, '\\$&');
-    rows.at(-1)?.push(escaped.replaceAll('\n', '<br>'));
+    rows.at(-1)?.push(inOneCell(literalWords(value)));
     if (end === '\n') rows.push([]);
   }
   return rows.slice(0, -1);
@@ -114,10 +118,12 @@ export class CellSelection {
     const lines = cells.map(row => {
       const element = table.insertRow();
       const texts = row.map(cell => {
-        const content = cellContent(markdownOfCell(this.#view.state.doc, cell));
-        element.insertCell().append(content.cloneNode(true));
-        for (const lineBreak of content.querySelectorAll('br')) lineBreak.replaceWith('\n');
-        const text = content.textContent;
+        const { state } = this.#view;
+        const range = textOfCell(state.doc, cell) ?? { from: 0, to: 0 };
+        const markdown =
+          versionsIn(state, range).length > 0 ? markdownIn(state, range) : markdownOfCell(state.doc, cell);
+        element.insertCell().append(cellContent(markdown));
+        const { text } = shownInline(markdown);
         return /^"|[\n\t]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
       });
       return texts.join('\t');

@@ -9,9 +9,14 @@ import { imageIdOf } from '../../images/image-shelf.ts';
 import { fileIdIn } from '../../../space/files/address.ts';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
 import { safeHref } from '../../../workspace/export/safe-href.ts';
-import { letterOf } from '../syntax/entities.ts';
-import { footnoteName } from '../syntax/footnotes.ts';
-import { linkTitleOf, targetOf, writtenTarget, type Definitions } from '../syntax/link-targets.ts';
+import { letterOf } from '../../../workspace/text/syntax/entities.ts';
+import { footnoteName } from '../../../workspace/text/syntax/footnotes.ts';
+import {
+  linkTitleOf,
+  targetOf,
+  writtenTarget,
+  type Definitions,
+} from '../../../workspace/text/syntax/link-targets.ts';
 
 const elements: Readonly<Record<string, string>> = {
   Emphasis: 'em',
@@ -49,7 +54,7 @@ export interface Source {
 /** Each line of the text is a line for its readers, too. */
 export function appendLines(parent: HTMLElement, text: string): void {
   const begins = parent.lastChild instanceof HTMLBRElement;
-  (begins ? text.trimStart() : text).split(/[ \t]*\n[ \t]*/).forEach((line, n) => {
+  (begins ? text.trimStart() : text).split(/[ \t\r]*\n[ \t]*/).forEach((line, n) => {
     if (n > 0) parent.append(document.createElement('br'));
     if (line !== '') parent.append(line);
   });

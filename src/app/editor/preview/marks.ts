@@ -1,6 +1,6 @@
 /**
- * Hides the marks of Markdown, except those of the word, link or heading that the caret touches.
- * They stay in the text, so what is selected, copied, counted and sent is what was written.
+ * Hides the marks of Markdown. Only what has no other way to be edited shows under the caret: a fence with its
+ * language, a rule, a comment, and the inside of a picture or a footnote's sign.
  *
  * Empty lines are drawn as the space between paragraphs.
  */
@@ -17,11 +17,13 @@ import {
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 import { blanksBefore } from '../block-marks.ts';
 import { InSight } from '../in-sight.ts';
+import { isEmptyLine } from '../markup/layout.ts';
 import { replaceText } from '../replacements.ts';
 import { safeHref } from '../../../workspace/export/safe-href.ts';
-import { letterOf } from '../syntax/entities.ts';
-import { footnoteName } from '../syntax/footnotes.ts';
-import { definitionsOf, targetOf, type Definitions } from '../syntax/link-targets.ts';
+import { shownInline } from '../../../workspace/text/shown-text.ts';
+import { letterOf } from '../../../workspace/text/syntax/entities.ts';
+import { footnoteName } from '../../../workspace/text/syntax/footnotes.ts';
+import { definitionsOf, targetOf, type Definitions } from '../../../workspace/text/syntax/link-targets.ts';
 import { imageIdOf } from '../../images/image-shelf.ts';
 import { fileIdIn } from '../../../space/files/address.ts';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
@@ -55,6 +57,8 @@ class Sign extends WidgetType {
 const rule = new Sign('md-rule');
 /** Behind a picture from elsewhere. */
 const arrow = new Sign('md-arrow');
+const lineBreak = new Sign('', '\n');
+const bareLink = Decoration.mark({ attributes: { role: 'link' } });
 const note = Decoration.mark({ class: 'md-note' });
 const quoted = Decoration.line({ class: 'md-quoted' });
 /**
@@ -115,6 +119,8 @@ function decorate(view: EditorView, asked: Stretch[]): DecorationSet {
       },
     });
     gaps(here, written);
+    for (const { index } of doc.sliceString(sight.from, sight.to).matchAll(/\r$/gm))
+      context.hide(sight.from + index, sight.from + index + 1);
   }
   return RangeSet.of(placed, true);
 }
@@ -132,12 +138,12 @@ const asWritten = new Set(['FencedCode', 'CodeBlock', 'HTMLBlock', 'CommentBlock
  * about to begin on has its full height already, so that nothing jumps at the first letter.
  */
 function gaps({ state: { doc }, mark, isTouched, sight }: Context, written: readonly Stretch[]): void {
-  const isEmpty = (number: number): boolean => number > doc.lines || doc.line(number).length === 0;
+  const isEmpty = (number: number): boolean => number > doc.lines || isEmptyLine(doc.line(number));
   for (let at = sight.from; at <= sight.to;) {
     const { from, to, number } = doc.lineAt(at);
     at = to + 1;
     // The first line is the title, or about to be.
-    if (number === 1 || to > from || written.some(one => one.from <= from && to <= one.to)) continue;
+    if (number === 1 || !isEmpty(number) || written.some(one => one.from <= from && to <= one.to)) continue;
     const isAlone = !isEmpty(number - 1) && !isEmpty(number + 1);
     if (isAlone || !isTouched(from, to)) mark(from, from, gap);
   }
@@ -182,25 +188,29 @@ function enter(node: SyntaxNodeRef, context: Context): boolean {
       return true;
     case 'EmphasisMark':
     case 'StrikethroughMark':
-    case 'CodeMark': {
-      const word = node.node.parent ?? node;
-      if (!isTouched(word.from, word.to)) hide(from, to);
+    case 'CodeMark':
+      hide(from, to);
       return true;
-    }
+    case 'HTMLTag':
+      if (/^<br\s*\/?>$/i.test(state.sliceDoc(from, to))) hide(from, to, lineBreak);
+      return true;
+    case 'URL':
+      if (!/Link|Image/.test(node.node.parent?.name ?? '')) mark(from, to, bareLink);
+      return true;
     case 'InlineCode':
       mark(from, to, code);
       return true;
     case 'Escape':
-      if (!isTouched(from, to)) hide(from, from + 1);
+      hide(from, from + 1);
       return true;
     case 'Entity': {
       const written = state.sliceDoc(from, to);
       const letter = letterOf(written);
-      if (letter !== written && !isTouched(from, to)) hide(from, to, new Sign('', letter));
+      if (letter !== written) hide(from, to, new Sign('', letter));
       return true;
     }
     case 'HardBreak':
-      if (state.sliceDoc(from, from + 1) === '\\' && !isTouched(from, from + 1)) hide(from, from + 1);
+      if (state.sliceDoc(from, from + 1) === '\\') hide(from, from + 1);
       return true;
     case 'FootnoteCall':
     case 'FootnoteMark':
@@ -209,11 +219,11 @@ function enter(node: SyntaxNodeRef, context: Context): boolean {
     case 'Link':
     case 'Autolink':
       if (file(node.node, context)) return false;
-      link(node.node, context, isTouched(from, to));
+      link(node.node, context);
       return true;
     case 'Image':
       if (file(node.node, context)) return false;
-      image(node.node, context, isTouched(from, to));
+      image(node.node, context, isTouched(from + 1, to - 1));
       return true;
     default:
       return true;
@@ -243,7 +253,8 @@ function quoteLines(from: number, to: number, { state, mark, sight }: Context): 
 }
 
 function quoteMark({ from, to }: Stretch, { state, hide, isTouched }: Context): void {
-  if (!isTouched(from, to)) hide(from, state.sliceDoc(to, to + 1) === ' ' ? to + 1 : to);
+  // Until its space is typed, it may be a sign.
+  if (!isTouched(to, to)) hide(from, state.sliceDoc(to, to + 1) === ' ' ? to + 1 : to);
 }
 /** Of code in a quote, which has no other marks. */
 function quoteMarks(code: SyntaxNode, context: Context): void {
@@ -273,7 +284,7 @@ function headerMark(node: SyntaxNode, { state, hide, mark, isTouched }: Context)
   const space = opens ? (/^ */.exec(line.text.slice(node.to - line.from))?.[0].length ?? 0) : 0;
   // An empty heading keeps its mark, which shows what it is.
   if (opens && node.to + space === line.to) return;
-  if (!isTouched(node.from, node.to + space)) hide(node.from, node.to + space);
+  if (!isTouched(node.to, node.to)) hide(node.from, node.to + space);
 }
 
 const open = (href: string, more = ''): string => `${href}${more}\nCtrl- or Cmd-click opens it`.trim();
@@ -294,7 +305,7 @@ function footnote({ name, from, to }: SyntaxNodeRef, { state, hide, mark, isTouc
   if (isCall && !definitionsIn(state).footnotes.has(footnoteName(written))) return;
   const end = written.lastIndexOf(']');
   mark(from + 2, from + end, note);
-  if (isTouched(from, to)) return;
+  if (isTouched(from + 1, to - 1)) return;
   hide(from, from + 2);
   hide(from + end, to);
 }
@@ -310,7 +321,7 @@ function file(node: SyntaxNode, { state, hide }: Context): boolean {
 }
 
 /** The words of a link. An address that is not allowed stays visible, and is no link. */
-function link(node: SyntaxNode, { state, hide, mark }: Context, active: boolean): void {
+function link(node: SyntaxNode, { state, hide, mark }: Context): void {
   const address = addressIn(state, node);
   // The address of a document says nothing to anybody.
   const href = imageIdOf(address) === undefined ? safeHref(address) : '';
@@ -319,12 +330,15 @@ function link(node: SyntaxNode, { state, hide, mark }: Context, active: boolean)
   const [first, second] = marks;
   if (first === undefined || second === undefined) return;
   if (node.name === 'Autolink') {
-    if (!active) for (const { from, to } of marks) hide(from, to);
+    for (const { from, to } of marks) hide(from, to);
     return;
   }
   if (second.from === first.to) return;
   mark(first.to, second.from, Decoration.mark({ class: 'md-link', attributes: { title: open(href) } }));
-  if (active) return;
+  // It encloses what is kept `together` with its last letter, which would otherwise split it into two links.
+  const end = node.to + (closing.exec(state.sliceDoc(node.to, node.to + 4))?.[0].length ?? 0);
+  const name = shownInline(state.sliceDoc(first.to, second.from)).text;
+  mark(node.from, end, Decoration.mark({ attributes: { role: 'link', 'aria-label': name } }));
   hide(first.from, first.to);
   hide(second.from, node.to);
 }

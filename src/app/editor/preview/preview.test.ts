@@ -6,6 +6,7 @@ import { imageIdFor } from '../../images/image-shelf.ts';
 import { PlainPage } from '../../testing/plain-page.ts';
 import { PlainSession, PlainValues } from '../../testing/plain-session.ts';
 import { openEditor } from '../editor.ts';
+import { markdownType } from '../transfer/copy.ts';
 import { ImageShelf, preview, intake } from './preview.ts';
 import { accessibilityFaults } from '../../testing/axe.ts';
 import { eventually } from '../../testing/eventually.ts';
@@ -52,7 +53,7 @@ Some **bold**, _soft_, ~~gone~~, \`code\`, \\*plain\\* and [words](https://examp
 ***
 end`;
 
-test('marks are hidden, except those of the word or link that the caret touches', async () => {
+test('marks are hidden, also under the caret', async () => {
   const { root, view, lines, page } = open(markdown);
   const read = [
     'Heading ',
@@ -68,16 +69,10 @@ test('marks are hidden, except those of the word or link that the caret touches'
   // On a slow machine, a long text is parsed in the background.
   await eventually(() => expect(lines()).toEqual(read));
   view.focus();
-  const at = async (word: string, line: number, shown: string): Promise<void> => {
+  for (const word of ['bold', 'code', 'words', 'Heading', '*plain']) {
     view.dispatch({ selection: { anchor: markdown.indexOf(word) } });
-    await eventually(() => expect(lines()[line]).toBe(shown));
-    expect(lines().toSpliced(line, 1)).toEqual(read.toSpliced(line, 1));
-  };
-  await at('bold', 2, 'Some **bold**, soft, gone, code, *plain* and words.');
-  await at('code', 2, 'Some bold, soft, gone, `code`, *plain* and words.');
-  await at('words', 2, 'Some bold, soft, gone, code, *plain* and [words](https://example.org "title").');
-  await at('Heading', 0, '# Heading ');
-  await at('eading', 0, 'Heading ');
+    expect(lines()).toEqual(read);
+  }
   // What is selected stays as it looks, and contains what was written.
   view.dispatch({ selection: { anchor: 0, head: markdown.length } });
   await eventually(() => expect(lines()).toEqual(read));
@@ -85,12 +80,12 @@ test('marks are hidden, except those of the word or link that the caret touches'
   view.contentDOM.dispatchEvent(
     new ClipboardEvent('copy', { clipboardData: copied, bubbles: true, cancelable: true }),
   );
-  expect(copied.getData('text/plain')).toBe(markdown);
+  expect(copied.getData(markdownType)).toBe(markdown);
   expect(page.edits).toEqual([]);
   expect(root.querySelector('.md-link')?.getAttribute('title')).toContain('https://example.org');
 });
 
-test('a page that opens shows no marks until somebody clicks or types, and a letter spoils no heading', async () => {
+test('a page that opens shows no marks, and a letter spoils no heading', async () => {
   const { view, lines, page } = open('## Plan\n\n| a |\n| - |\n');
   view.focus();
   await new Promise(requestAnimationFrame);
@@ -98,22 +93,18 @@ test('a page that opens shows no marks until somebody clicks or types, and a let
   await userEvent.keyboard('The ');
   expect(page.text()).toMatch(/^## The Plan\n/);
   await userEvent.keyboard('{Home}');
-  await eventually(() => expect(lines()[0]).toBe('## The Plan'));
+  await eventually(() => expect(lines()[0]).toBe('The Plan'));
 });
 
-test('nothing moves while the mouse selects', async () => {
-  const { view, root, lines } = open('one **two** three');
+test('nothing moves while the mouse selects', () => {
+  const { view, lines } = open('one\n\n---');
   view.focus();
-  const word = [...root.querySelectorAll('.cm-line span')].find(({ textContent }) => textContent === 'two')!;
-  const { x, y } = word.getBoundingClientRect();
-  const at = { clientX: x + 4, clientY: y + 8, bubbles: true, cancelable: true, button: 0, detail: 1 };
-  word.dispatchEvent(new PointerEvent('pointerdown', { ...at, pointerType: 'mouse' }));
-  word.dispatchEvent(new MouseEvent('mousedown', at));
-  await eventually(() => expect(view.state.selection.main.head).toBeGreaterThan(5));
-  expect(lines()).toEqual(['one two three']);
-  word.dispatchEvent(new MouseEvent('mouseup', at));
-  word.dispatchEvent(new PointerEvent('pointerup', { ...at, pointerType: 'mouse' }));
-  await eventually(() => expect(lines()).toEqual(['one **two** three']));
+  const pointer = { bubbles: true, pointerType: 'mouse' };
+  view.contentDOM.dispatchEvent(new PointerEvent('pointerdown', pointer));
+  view.dispatch({ selection: { anchor: 8 } });
+  expect(lines()[2]).toBe('');
+  view.contentDOM.dispatchEvent(new PointerEvent('pointerup', pointer));
+  expect(lines()[2]).toBe('---');
 });
 
 test('an empty line is the space between paragraphs, and whole where a new one begins', async () => {
@@ -208,7 +199,7 @@ test('what is broken over lines is out of sight on each of them', async () => {
   expect(root.querySelector('.md-link')?.textContent).toBe('link');
   view.focus();
   view.dispatch({ selection: { anchor: text.indexOf('link') } });
-  await eventually(() => expect(lines().slice(0, 2)).toEqual(['a [link](', 'https://example.org) more']));
+  await eventually(() => expect(lines().slice(0, 2)).toEqual(read.slice(0, 2)));
 });
 
 test('code is shown as code, without its fences, until the caret is at one of them', async () => {
@@ -249,7 +240,7 @@ const table = `before
 after`;
 
 test('a table is shown as a table, also when the caret comes into it', async () => {
-  const { root, view, lines } = open(table);
+  const { root, view } = open(table);
   const cells = () => [...root.querySelectorAll('th, td')].map(cell => cell.textContent);
   expect(cells()).toEqual([
     ...['Day', 'High', 'Who knows'],
@@ -264,9 +255,6 @@ test('a table is shown as a table, also when the caret comes into it', async () 
   await userEvent.keyboard('{ArrowDown}{ArrowDown}');
   await eventually(() => expect(document.activeElement?.ariaLabel).toBe('Heading of column 1'));
   view.dispatch({ selection: { anchor: table.indexOf('Fri') }, userEvent: 'select.search' });
-  await eventually(() => expect(root.querySelector('table')).toBeNull());
-  expect(lines()).toContain('| Fri | 11:42 | [Mika](https://example.org) |');
-  view.dispatch({ selection: { anchor: 0 } });
   await eventually(() => expect(root.querySelector('table')).not.toBeNull());
 });
 
@@ -289,7 +277,7 @@ test('a click edits a cell in place; Tab goes on, adds a row at the end, and Esc
   expect(await accessibilityFaults(root.querySelector('.md-table-box')!)).toEqual([]);
   await userEvent.keyboard('x | y{Tab}!{Tab}{Tab}two{Tab}new{Escape}');
   expect(page.text()).toBe(
-    'before\n\n| A | B |\n| - | - |\n| x \\| y | **b**! |\n| short | two |\n| new |  |\n\nafter',
+    'before\n\n| A | B |\n| - | - |\n| x \\| y | **b!** |\n| short | two |\n| new |  |\n\nafter',
   );
   await eventually(() => expect(root.querySelector('textarea')).toBeNull());
   expect([cells(), view.hasFocus]).toEqual([['x | y', 'b!', 'short', 'two', 'new', ''], true]);

@@ -2,9 +2,12 @@
 import type { Extension } from '@codemirror/state';
 import { clipboardEntrance } from '../clipboard-entrance.ts';
 import type { PictureTaker } from '../../images/shelved.ts';
+import { lineMoves, transfer } from '../transfer/transfer.ts';
+import { caretOverSyntax } from './hidden-syntax.ts';
 import { shownPictures } from './images.ts';
 import { caretBesideBullets } from './bullets.ts';
 import { hiddenMarks } from './marks.ts';
+import { structure } from './structure.ts';
 import { tables } from './tables.ts';
 import { previewTheme } from './theme.ts';
 import { touched } from './touch.ts';
@@ -21,8 +24,12 @@ export { ImageShelf } from '../../images/image-shelf.ts';
 export const preview: Extension = [
   touched,
   hiddenMarks,
+  structure,
+  lineMoves,
+  transfer,
   caretBesideBullets,
   tables,
+  caretOverSyntax,
   tableEdges,
   cellEditor,
   marksInCells,

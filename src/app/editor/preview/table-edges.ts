@@ -1,6 +1,8 @@
 /** Keeps keys that are meant for the text around a drawn table from taking its Markdown apart. */
 import { EditorState, Transaction, type Extension } from '@codemirror/state';
 import { fromPage } from '../../../space/codemirror/binding.ts';
+import { onComposition } from '../markup/composed.ts';
+import { keepTyping } from '../markup/typing-state.ts';
 import { pipesIn, type Table } from '../table-cells.ts';
 import { drawnTables } from './tables.ts';
 
@@ -65,8 +67,14 @@ const blankLines = EditorState.transactionFilter.of(transaction => {
     if (effectOn(transaction, table) !== 'none') continue;
     const from = changes.mapPos(table.from, 1);
     const to = changes.mapPos(table.to, -1);
-    const above = newDoc.sliceString(Math.max(0, from - 2), from);
-    const below = newDoc.sliceString(to, to + 2);
+    const above = newDoc
+      .sliceString(Math.max(0, from - 4), from)
+      .replaceAll('\r', '')
+      .slice(-2);
+    const below = newDoc
+      .sliceString(to, to + 4)
+      .replaceAll('\r', '')
+      .slice(0, 2);
     if (table.from > 0 && changes.touchesRange(table.from - 1) !== false)
       breaks.push({ from, insert: missing(above.slice(1) + above.slice(0, 1)) });
     if (
@@ -85,4 +93,15 @@ const blankLines = EditorState.transactionFilter.of(transaction => {
   return [transaction, { changes: added, selection: isAtEnd ? { anchor } : undefined, sequential: true }];
 });
 
-export const tableEdges: Extension = [wholeTables, intactRows, blankLines];
+/** The blank line below a table is added before a word is composed, since that word must not move. */
+const roomToCompose = onComposition('compositionstart', view => {
+  const { from, to } = view.state.selection.main;
+  if (drawnTables(view.state).some(table => table.to + 1 === from))
+    view.dispatch({
+      changes: { from: from - 1, insert: '\n' },
+      selection: { anchor: from + 1, head: to + 1 },
+      effects: keepTyping(view.state, from + 1),
+    });
+});
+
+export const tableEdges: Extension = [wholeTables, intactRows, blankLines, roomToCompose];

@@ -1,7 +1,7 @@
 /**
  * Draws tables as tables, and what is no part of the page's words as a small sign. A caret in a drawn
  * table opens its cell (`cell-editor.ts`). A table shows its Markdown only while someone types that
- * Markdown, or a search has stopped in it.
+ * Markdown.
  *
  * CodeMirror must know a change of the page's height before it draws. So these decorations are a
  * field of the state, and do not depend on what is visible.
@@ -29,8 +29,9 @@ import type { SyntaxNode, Tree } from '@lezer/common';
 import { widgetMoved } from '../../../space/codemirror/remote-cursors.ts';
 import type { TableOrder } from '../../../space/tables/order.ts';
 import { cellsMax } from '../../tables/labelling.ts';
+import { isEmptyLine } from '../markup/layout.ts';
 import { replaceLines } from '../replacements.ts';
-import { definitionsOf } from '../syntax/link-targets.ts';
+import { definitionsOf } from '../../../workspace/text/syntax/link-targets.ts';
 import { cellIn, tableIn, type Cell, type Table } from '../table-cells.ts';
 import { goTo } from '../table-edits.ts';
 import { asideOf } from './asides.ts';
@@ -231,8 +232,7 @@ const field = StateField.define<Known>({
     if (tree === before.tree && !isReordered && (before.nodes.length === 0 || isStill)) return before;
     const wantsSource =
       (before.isSource && transaction.annotation(Transaction.userEvent) !== 'input.table') ||
-      isTyped(transaction) ||
-      transaction.isUserEvent('select.search');
+      isTyped(transaction);
     return build(state, tree === before.tree ? before.nodes : drawnIn(tree), wantsSource);
   },
   provide: self => EditorView.decorations.from(self, value => value.decorations),
@@ -247,14 +247,13 @@ const stopAtTable =
     const line = state.doc.lineAt(head);
     if (!empty || head !== (forward ? line.to : line.from)) return false;
     const isBlank = (at: number): boolean =>
-      at < 0 || at > state.doc.length || state.doc.lineAt(at).length === 0;
+      at < 0 || at > state.doc.length || isEmptyLine(state.doc.lineAt(at));
     const step = forward ? 1 : -1;
-    const cell =
-      line.length > 0
-        ? cellAt(state, head + (isBlank(head + step) ? 2 * step : step))
-        : isBlank(head - step)
-          ? undefined
-          : cellAt(state, head + step);
+    const cell = !isEmptyLine(line)
+      ? cellAt(state, head + (isBlank(head + step) ? 2 * step : step))
+      : isBlank(head - step)
+        ? undefined
+        : cellAt(state, head + step);
     if (cell === undefined) return false;
     const { table } = cell;
     view.dispatch(

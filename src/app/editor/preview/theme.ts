@@ -4,7 +4,7 @@ import { side } from '../theme.ts';
 
 export const previewTheme = EditorView.theme({
   // The space between paragraphs; below a heading, and between the items of a list, there is less.
-  '.cm-line.md-gap': { lineHeight: '14px' },
+  '.cm-line.md-gap': { height: '1lh', lineHeight: '14px' },
   '.cm-line:is(.md-h1, .md-h2, .md-h3) + .md-gap': { lineHeight: '4px' },
   '.cm-line.md-fence': { lineHeight: '10px' },
   '.cm-line.md-under': { paddingBlock: '0', lineHeight: '2px' },
@@ -131,6 +131,8 @@ export const previewTheme = EditorView.theme({
     textAlign: 'inherit',
     scrollMargin: '64px 32px',
   },
+  '.md-table-box .md-bold': { fontWeight: 'bold' },
+  '.md-table-box .md-italic': { fontStyle: 'italic' },
   '&.cm-in-cell .cm-selectionLayer': { display: 'none' },
   '.md-table-box th': {
     background: 'var(--veil)',

@@ -48,6 +48,7 @@ function cardOf(lines: readonly string[], isArchived: boolean): IncomingCard {
     tags: [...[...text.matchAll(tags)].map(([, tag = '']) => tag), ...(/x/i.test(box) ? ['done'] : [])],
     people: [],
     ...(due !== undefined && { due }),
+    ...(/x/i.test(box) && { isDone: true }),
     ...(isArchived && { isArchived }),
   };
 }

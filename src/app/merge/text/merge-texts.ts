@@ -16,13 +16,15 @@ import { isRow } from '../../editor/markup/layout.ts';
 import { runsOf } from '../../editor/markup/roles.ts';
 import { authoredRoles } from './authored-roles.ts';
 import { quoteWholeWords } from './corrected-cells.ts';
+import { followMoves, type EditedText } from './moved-text.ts';
 import { isReadingInserts } from './older-inserts.ts';
 import { lineStartsIn } from './own-lines.ts';
 import { editsIn, weavesOf, type Weave } from './read-weaves.ts';
 import { repairMarkup } from './repair-markup.ts';
 import { replacementsIn, type Replacement } from './replacements.ts';
-import { Repair, shownOf, split, splitCells, textOf, type Char } from './weave.ts';
+import { Repair, shownOf, split, splitCells, textOf, unreadable, type Char, type Edit } from './weave.ts';
 import type { Batches } from '../../../replica/documents/text-ops.ts';
+import { separateWords } from './whole-words.ts';
 
 type Session = SpaceSession & { readonly replica: Replica };
 
@@ -43,14 +45,25 @@ function partsOf(chars: readonly Char[], starts: ReadonlySet<number>): { chars: 
     });
 }
 
-function examine({ chars, recent }: Weave, repair: Repair, duplicates: ReadonlySet<string>): Replacement[] {
+/** Without all deleted characters, nobody knows what was markup. Values that were replaced whole still compete. */
+const isIncomplete = (chars: readonly Char[]): boolean => chars.some(({ text }) => text === unreadable);
+
+function examine(
+  { chars, recent }: Weave,
+  repair: Repair,
+  duplicates: ReadonlySet<string>,
+  page: EditedText,
+): Replacement[] {
   const roles = authoredRoles(chars);
+  const moved = followMoves(chars, roles, page, repair);
+
+  const left = new Set(moved.flatMap(({ passage }) => passage.map(({ id }) => id)));
   // Two copies of one stored note are not two people's lines: `Note` makes one of them.
   const hasDuplicate = chars.some(({ id, insertedBy }) => insertedBy && duplicates.has(keyOf(id)));
   const starts = hasDuplicate ? new Map<Char, string>() : lineStartsIn(chars, roles);
   const typeOf = new Map(chars.map(char => [char.id, roles.get(char)?.type]));
   // A version has its escapes and pairs, but nothing that begins a block.
-  const inline = recent.filter(({ id }) => !/prefix|rule|fence/.test(typeOf.get(id) ?? ''));
+  const inline = recent.filter(({ id }) => !left.has(id) && !/prefix|rule|fence/.test(typeOf.get(id) ?? ''));
   const marks = new Set(inline.filter(({ id }) => typeOf.get(id) === 'open' || typeOf.get(id) === 'close'));
   const inlineStarts = new Set(
     [...starts.keys()].flatMap(
@@ -60,13 +73,17 @@ function examine({ chars, recent }: Weave, repair: Repair, duplicates: ReadonlyS
   const found = partsOf(inline, inlineStarts).flatMap(part =>
     replacementsIn(part.chars, marks, part.isCell, repair),
   );
-  repairMarkup(
-    chars,
-    roles,
-    starts,
-    new Set(found.flatMap(({ dropped }) => dropped.map(({ at }) => at))),
-    repair,
-  );
+  found.push(...moved);
+  if (isIncomplete(recent)) return found;
+  const leaving = new Set(found.flatMap(({ dropped }) => dropped.map(({ at }) => at)));
+  if (!hasDuplicate)
+    separateWords(
+      chars,
+      roles,
+      char => starts.has(char) || leaving.has(char.at) || repair.deleted.has(char.at),
+      repair,
+    );
+  repairMarkup(chars, roles, starts, leaving, repair);
   return found;
 }
 
@@ -94,14 +111,26 @@ function withPast(window: Batches, { delivered }: Replica): Batches {
   return held.slice(Math.max(0, Math.min(start, held.length - pastBatchesMax)));
 }
 
-function apply(session: Session, documentId: DocumentId, weaves: readonly Weave[]): void {
+function apply(
+  session: Session,
+  documentId: DocumentId,
+  weaves: readonly Weave[],
+  edits: readonly Edit[],
+): void {
   const repair = new Repair();
   const { replica } = session;
   const owner = readCatalogue(session.catalogue.document, session.firstPage).documents.find(one =>
     isNoteOf(documentId, one.documentId),
   );
   const duplicates = new Set(owner && duplicateStarts(replica.document(owner.documentId)).map(keyOf));
-  const found = weaves.flatMap(weave => examine(weave, repair, duplicates));
+  const found = weaves.flatMap(weave =>
+    examine(weave, repair, duplicates, { text: replica.text(documentId), edits }),
+  );
+  for (const [at, tick] of repair.ticks) {
+    if (repair.deleted.has(at)) continue;
+    repair.deleted.add(at);
+    repair.insert(at, tick);
+  }
   const page = session.pageOf(documentId);
   const deviceOf = (replicaId: ReplicaId) => replica.deviceOf(replicaId);
   // From the end, so that positions hold; at one position, the deletion comes first.
@@ -114,7 +143,7 @@ function apply(session: Session, documentId: DocumentId, weaves: readonly Weave[
   ].sort((a, b) => b.from - a.from);
   if (changes.length > 0) page.writeUntracked(changes);
   for (const replacement of found) storeVersions(session, documentId, replacement, deviceOf);
-  for (const { recent } of weaves) quoteWholeWords(session, documentId, recent);
+  for (const { recent } of weaves) if (!isIncomplete(recent)) quoteWholeWords(session, documentId, recent);
   for (const { char, text } of repair.displaced) {
     session.catalogue.transact(catalogue =>
       addToReview(catalogue, {
@@ -142,7 +171,7 @@ export function mergeTexts(session: Session, window: Batches, isFirst: boolean):
   // Edits that are in no batch yet would pass for old text.
   if (texts.some(([, weaves]) => weaves === undefined || (weaves.length > 0 && replica.isBatching)))
     return false;
-  for (const [id, weaves = []] of texts) if (weaves.length > 0) apply(session, id, weaves);
+  for (const [id, weaves = []] of texts) if (weaves.length > 0) apply(session, id, weaves, historyOf(id));
   closeSettledConflicts(session);
   return true;
 }

@@ -1,7 +1,7 @@
 /** Fetches deleted letters from the disk for the search after a merge, which cannot wait and asks again. */
 import { type OpId, opKey } from '../../../crdt/context.ts';
 import type { TextOp } from '../../../crdt/text/messages.ts';
-import { textOpsIn } from '../../../replica/documents/text-ops.ts';
+import { textOpsIn, carriedOpsIn } from '../../../replica/documents/text-ops.ts';
 import type { Replica } from '../../../replica/replica.ts';
 import { LogReader } from '../../../space/reading/log-reader.ts';
 
@@ -15,6 +15,10 @@ export const isReadingInserts = (replica: Replica): boolean =>
 
 /** The operations that inserted these characters. Undefined while they are being read. */
 export function olderInserts(replica: Replica, ids: readonly OpId[]): Iterable<TextOp> | undefined {
+  // After a start from a snapshot or a checkpoint, the log is still on its way.
+  const { verification } = replica;
+  if (verification.type === 'reading') return undefined;
+  if (verification.type === 'promised') return verification.isStalled ? [] : undefined;
   const fetched: Fetched = fetchedBy.get(replica) ?? new Map<string, never>();
   fetchedBy.set(replica, fetched);
   const unasked = ids.filter(id => !fetched.has(opKey(id)));
@@ -26,13 +30,23 @@ export function olderInserts(replica: Replica, ids: readonly OpId[]): Iterable<T
 async function fetchInserts(replica: Replica, ids: readonly OpId[], fetched: Fetched): Promise<void> {
   const left = new Set(ids.map(opKey));
   for (const key of left) fetched.set(key, 'reading');
+  const take = (ops: readonly TextOp[]): void => {
+    for (const op of ops)
+      for (let at = 0; op.type === 'insert' && at < op.text.length; at++) {
+        const key = opKey({ ...op.id, counter: op.id.counter + at });
+        if (left.delete(key)) fetched.set(key, op);
+      }
+  };
   try {
-    for await (const some of new LogReader(replica).around(ids))
-      for (const op of some.flatMap(({ batch }) => [...textOpsIn(batch, replica).values()].flat()))
-        for (let at = 0; op.type === 'insert' && at < op.text.length; at++) {
-          const key = opKey({ ...op.id, counter: op.id.counter + at });
-          if (left.delete(key)) fetched.set(key, op);
-        }
+    const reader = new LogReader(replica);
+    for await (const some of reader.around(ids))
+      take(some.flatMap(({ batch }) => [...textOpsIn(batch, replica).values()].flat()));
+    // The rest is from before an erasure. Most of that is at the very beginning of the log.
+    if (ids.every(({ replicaId }) => (reader.log.branchNamed(replicaId)?.tail?.nextCounter ?? 0) > 0)) return;
+    for await (const some of reader.stream(0, replica.delivered.length)) {
+      take(some.flatMap(({ batch }) => carriedOpsIn(batch)));
+      if (left.size === 0) break;
+    }
   } finally {
     for (const key of left) fetched.set(key, null);
   }

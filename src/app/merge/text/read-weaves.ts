@@ -11,9 +11,9 @@ import { fenceOf, withContext } from '../../editor/markup/layout.ts';
 import { readRoles } from '../../editor/markup/read.ts';
 import { textOf, unitsOf } from '../../editor/markup/roles.ts';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
-import { isUndo, roundsOf, type Char, type Edit } from './weave.ts';
+import { isUndo, roundsOf, unreadable, type Char, type Edit } from './weave.ts';
 import { olderInserts } from './older-inserts.ts';
-import { textOpsIn, type Batches } from '../../../replica/documents/text-ops.ts';
+import { textOpsIn, carriedOpsIn, type Batches } from '../../../replica/documents/text-ops.ts';
 
 export type Log = Replica;
 
@@ -250,7 +250,8 @@ export function weavesOf(
     const authors = new Set(
       chars.flatMap(({ id, deletedBy }) => [id, ...deletedBy].map(({ replicaId }) => replicaId)),
     );
-    return authors.size > 1 && weave.recent.every(char => char.text !== '') ? weave : [];
+    for (const char of weave.recent) char.text ||= unreadable;
+    return authors.size > 1 ? weave : [];
   });
 }
 
@@ -268,11 +269,15 @@ function readDeleted(chars: readonly Char[], log: Log, note: (op: TextOp) => voi
     if (batch === undefined) {
       const inserts = olderInserts(
         log,
-        [...missing.values()].flat().map(({ id }) => id),
+        [...missing.values()]
+          .flat()
+          .filter(({ text }) => text === '')
+          .map(({ id }) => id),
       );
       for (const op of inserts ?? []) note(op);
       return inserts !== undefined;
     }
+    for (const op of carriedOpsIn(batch)) note(op);
     const author = log.readingOf(batch)?.author ?? batch.replicaId;
     const [wanted = [], { body }] = [missing.get(author), batch];
     const isHere = (): boolean =>

@@ -11,6 +11,7 @@ import {
   split,
   textOf,
   viewOf,
+  unreadable,
   type Char,
   type Edit,
   type Repair,
@@ -199,6 +200,7 @@ export function replacementsIn(
     const texts = sides.map(({ version }) => textOf(viewOf(disputed, version)));
     if (sides.length < 2 || texts.includes(textOf(shown)) || !isCompeting(disputed, base, sides, isCell))
       return [];
+    if (texts.join().includes(unreadable)) return [];
     if (new Set(texts).size > 1) return replacementOf(token, disputed, base, sides);
     repair.rewrite(shown, texts[0] ?? '', letters[0]?.at ?? 0);
     return [];

@@ -29,6 +29,9 @@ export interface Char {
   readonly deletedBy: Edit[];
 }
 
+/** The text of a deleted character whose insertion this device cannot read, as behind a checkpoint. */
+export const unreadable = '\uffff';
+
 /** Says which edits a view of the text includes. */
 export type Version = (edit: Edit) => boolean;
 
@@ -119,6 +122,8 @@ export class Repair {
   /** Positions. */
   readonly deleted = new Set<number>();
   readonly inserted = new Map<number, string>();
+  /** The new content of boxes, by position. They may lie in any weave, so they are written after all of those. */
+  readonly ticks = new Map<number, string>();
   /** What an author wrote that has no place any more. */
   readonly displaced: {
     readonly char: Char;

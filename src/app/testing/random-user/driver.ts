@@ -16,6 +16,8 @@ export interface Look {
   readonly from: number;
   readonly to: number;
   readonly tables: readonly Grid[];
+  /** The lines outside tables, as the editor draws them. */
+  readonly lines: readonly DrawnLine[];
   /** The cell whose field is open. */
   readonly cell: CellAddress | undefined;
   /** The words of the selected cells, if several are selected. */
@@ -49,6 +51,9 @@ export type Control = 'menu' | 'bar' | 'box' | 'review';
 
 export const selectors = { menu: '[role=option]', bar: '.cm-bar > button', box: '.md-box' };
 
+/** `plain` is Ctrl+Shift+V. */
+export type PasteSource = 'text' | 'plain' | 'word processor';
+
 export interface Device {
   /** Gives the editor the focus, with the caret where it was. */
   focus(): Promise<void>;
@@ -63,10 +68,19 @@ export interface Device {
   press(key: string): Promise<void>;
   /** One key for each character. */
   type(text: string): Promise<void>;
+  /** As an input method: letter by letter, and each step replaces the one before. */
+  compose(word: string): Promise<void>;
+  /** Goes to the next match with Find, or replaces all. Returns what Find says, and the tables meanwhile. */
+  find(
+    text: string,
+    replacement?: string,
+  ): Promise<{ readonly status: string; readonly tables: readonly Grid[] }>;
+  /** Drags the selection to this position. Returns the plain text that was dragged. */
+  drag(to: number): Promise<string>;
   /** Returns the plain text that is on this device's clipboard afterwards. */
   copy(isCut: boolean): Promise<string>;
   /** Pastes plain text, or else what this device has copied. */
-  paste(text?: string): Promise<void>;
+  paste(text?: string, source?: PasteSource): Promise<void>;
   labels(control: Control): Promise<readonly string[]>;
   /** A dialog that asks for a file is cancelled. */
   click(control: Control, index: number): Promise<void>;
@@ -82,6 +96,8 @@ export interface Driver {
   wait(forMs: number): Promise<void>;
   /** Connects all devices, and waits until all is delivered. Throws if repairs do not come to rest. */
   settle(): Promise<void>;
+  /** Erases the history. All must be delivered. */
+  erase(): Promise<void>;
   close(): Promise<void>;
 }
 

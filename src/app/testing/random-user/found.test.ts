@@ -2,6 +2,7 @@
 import { afterEach, expect, test } from 'vitest';
 import type { Device, Driver } from './driver.ts';
 import { openInPage } from './in-page.ts';
+import { textsOn } from './screen.ts';
 
 /** `place`: some of the text, with `‸` at the caret or at both ends of the selection. `keys`: text, with named keys in braces. */
 type Turn = readonly [device: number, place: string, keys: string] | 'meet';
@@ -16,7 +17,9 @@ async function act(device: Device, place: string, keys: string): Promise<void> {
   const anchor = start + place.indexOf('‸');
   await device.select(anchor, Math.max(anchor, start + place.lastIndexOf('‸') - 1));
   for (const [part, name] of keys.matchAll(/\{(.+?)\}|[^{]+/g))
-    await (name ? device.press(name) : device.type(part));
+    if (name === 'cut') await device.copy(true);
+    else if (name === 'paste') await device.paste();
+    else await (name ? device.press(name) : device.type(part));
 }
 
 /** Turns are concurrent until the devices meet. A third device only repairs. */
@@ -47,6 +50,69 @@ const stories: readonly (readonly [name: string, text: string, turns: readonly T
       [1, '\n- [ ] ‸', 'c'],
     ],
     /^- \[ \] a(\n- \[ \] [bc]){2}$/,
+  ],
+  [
+    'two whole words get a space',
+    'Cook: ',
+    [
+      [0, ': ‸', 'Ana'],
+      [1, ': ‸', 'Bo'],
+    ],
+    /^Cook: (Ana Bo|Bo Ana)$/,
+  ],
+  [
+    'so do three',
+    'Cook:',
+    [
+      [0, ':‸', 'Al'],
+      [1, ':‸', 'Bo'],
+      [2, ':‸', 'Cy'],
+    ],
+    /^Cook:\w\w \w\w \w\w$/,
+  ],
+  [
+    'that space can be deleted',
+    'A: ',
+    [[0, ': ‸', 'b'], [1, ': ‸', 'b'], 'meet', [0, 'b‸ ', '{Delete}'], [1, 'A‸', 'x']],
+    /^Ax: bb$/,
+  ],
+  [
+    'letters inside a word get none',
+    'a cat',
+    [
+      [0, 'c‸', 'h'],
+      [1, 'c‸', 'o'],
+      [0, 't‸', 's'],
+      [1, 't‸', 'y'],
+    ],
+    /^a \w{7}$/,
+  ],
+  [
+    'nor does Japanese',
+    '係: ',
+    [
+      [0, ': ‸', '花子'],
+      [1, ': ‸', '太郎'],
+    ],
+    /^係: \S{4}$/,
+  ],
+  [
+    'a move keeps a tick on the neighbour',
+    '- [ ] a\n- [ ] b',
+    [
+      [0, 'b‸', '{Alt-ArrowUp}'],
+      [1, 'a‸', '{Mod-Enter}'],
+    ],
+    /^- \[ \] b\n- \[x\] a$/,
+  ],
+  [
+    'a tick follows its moved task',
+    '- [ ] a\n- [ ] b',
+    [
+      [0, 'b‸', '{Alt-ArrowUp}'],
+      [1, 'b‸', '{Mod-Enter}'],
+    ],
+    /^- \[x\] b\n- \[ \] a$/,
   ],
   [
     'such lines can be joined',
@@ -123,3 +189,59 @@ for (const [n, [name, text, turns, result]] of stories.entries())
   test(name, { tags: n === 0 ? [] : ['rest'] }, async () => {
     expect(await merged(text, turns)).toMatch(result);
   });
+
+async function screens(): Promise<string> {
+  await driver.settle();
+  const all = new Set<string>();
+  for (const device of driver.devices) all.add(textsOn((await device.views()).reading).join('\n'));
+  expect(all.size).toBe(1);
+  return [...all].join();
+}
+
+const prices: readonly Turn[] = [
+  [0, '‸300‸', '350'],
+  [1, '‸300‸', '380'],
+];
+
+test('deleting a competing value settles it, and undo brings it back', async () => {
+  await merged('Bus 300 return', prices);
+  const cy = driver.devices[2]!;
+  const before = await screens();
+  await act(cy, 'return‸', '{Mod-a}{Mod-b}');
+  expect(await screens()).toMatch(/3[58]0 \/ 3[58]0/);
+  await act(cy, 'return‸', '{Mod-a}{Backspace}We walk');
+  expect([await screens(), (await cy.look()).conflicts]).toEqual(['We walk', []]);
+  await act(cy, '‸', '{Mod-z}');
+  expect(await screens()).toBe(before);
+});
+
+test('a competing value that is cut and pasted keeps all versions', { tags: 'rest' }, async () => {
+  await merged('Bus 300 return', [...prices, 'meet', [2, '‸', '{Mod-a}{cut}{paste}']]);
+  expect(await screens()).toMatch(/^Bus (350 \/ 380|380 \/ 350) return$/);
+});
+
+test('values from before an erasure compete', { tags: 'rest' }, async () => {
+  await merged('Nets 120', []);
+  await driver.erase();
+  await act(driver.devices[0]!, '1‸2‸0', '5');
+  await act(driver.devices[1]!, '1‸20‸', '85');
+  expect(await screens()).toMatch(/^Nets (150 \/ 185|185 \/ 150)$/);
+});
+
+test.for([
+  ['‸120‸', '150', 'The fee is 120 / 150 euros.'],
+  ['12‸0‸', '5', 'The fee is 120 / 125 euros.'],
+  ['is ‸', 'not ', 'The fee is 120 / not 120 euros.'],
+  ['‸ euros‸', '{Delete}', 'The fee is 120 euros. / 120.'],
+] as const)(
+  'a correction at %s follows its moved paragraph',
+  { tags: 'rest' },
+  async ([place, keys, line]) => {
+    await merged('A\n\nThe fee is 120 euros.\n\nRoof\n\nEnd', [
+      [0, '‸The fee is 120 euros.\n\n‸', '{cut}'],
+      [0, '‸End', '{paste}'],
+      [1, place, keys],
+    ]);
+    expect(await screens()).toBe(`A\nRoof\n${line}\nEnd`);
+  },
+);

@@ -6,6 +6,7 @@ import { page as documentId, type End } from '../../../replica/line.testing.ts';
 import { clipboard } from '../../clipboard/clipboard.ts';
 import { asMarkdown } from '../../documents/page/content.ts';
 import { openEditor, type PageEditor } from '../../editor/editor.ts';
+import { openFind } from '../../editor/find.ts';
 import { focusCaret } from '../../editor/preview/cell-editor.ts';
 import { ImageShelf, preview } from '../../editor/preview/preview.ts';
 import { letGo } from '../../editor/preview/touch.ts';
@@ -28,12 +29,13 @@ import {
   type Look,
   type OpenDriver,
   type Views,
+  type PasteSource,
 } from './driver.ts';
 import { htmlOfExport } from './exported.ts';
-import { press, type } from './keyboard.ts';
+import { press, type, compose } from './keyboard.ts';
 import { Mesh } from './mesh.ts';
 import { microtasks } from './microtasks.ts';
-import { copy, keysIn, lookAt, paste, selectInField, type Copied } from './probe.ts';
+import { copy, keysIn, lookAt, paste, selectInField, drag, find, pasteText, type Copied } from './probe.ts';
 
 const tickMs = 250;
 /** Longer than a delivery and the pause that upkeep waits for. */
@@ -83,6 +85,8 @@ class InPageDevice implements Device {
       preview,
     });
     editor.extend([formatting(this.session), clipboard({ shelf: this.#shelf, say: () => undefined })]);
+    // The binding lays out the page after each edit that it receives, to keep the scroll position. Nobody scrolls here.
+    Object.defineProperty(editor.view, 'contentHeight', { value: 0 });
     return editor;
   }
 
@@ -163,8 +167,21 @@ class InPageDevice implements Device {
     this.#clipboard = await copy(isCut);
     return this.#clipboard['text/plain'] ?? '';
   }
-  paste(text?: string): Promise<void> {
-    return paste(text === undefined ? this.#clipboard : { 'text/plain': text });
+  paste(text?: string, source?: PasteSource): Promise<void> {
+    return text === undefined ? paste(this.#clipboard) : pasteText(text, source);
+  }
+
+  compose(word: string): Promise<void> {
+    return compose(this.#view, word);
+  }
+
+  find(text: string, replacement?: string): ReturnType<Device['find']> {
+    openFind(this.#view);
+    return find(this.#view, text, replacement);
+  }
+
+  drag(to: number): Promise<string> {
+    return drag(this.#view, to);
   }
 
   async #controls(control: Control): Promise<HTMLElement[]> {
@@ -228,8 +245,9 @@ class InPageDevice implements Device {
 }
 
 export const openInPage: OpenDriver = async (count, text) => {
-  const mesh = new Mesh(count);
-  const devices = mesh.ends.map((end, n) => new InPageDevice(mesh, end, `Person ${String(n)}`));
+  let mesh = new Mesh(count);
+  const open = () => mesh.ends.map((end, n) => new InPageDevice(mesh, end, `Person ${String(n)}`));
+  const devices = open();
   const settle = async (): Promise<void> => {
     for (const end of mesh.ends) mesh.connect(end);
     const lengths = (): number[] => mesh.ends.map(({ replica }) => replica.delivered.length);
@@ -248,6 +266,12 @@ export const openInPage: OpenDriver = async (count, text) => {
     devices,
     wait: forMs => mesh.run(forMs),
     settle,
+    async erase() {
+      for (const device of devices) device.close();
+      mesh = mesh.erased();
+      devices.splice(0, count, ...open());
+      await settle();
+    },
     close: async () => {
       for (const device of devices) device.close();
       await new Promise(resolve => setTimeout(resolve));

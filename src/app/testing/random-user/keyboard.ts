@@ -2,6 +2,7 @@
  * Keys for the focused element, without a round trip to the test runner. A dispatched event has no default
  * action, so the browser's own editing commands perform it.
  */
+import type { EditorView } from '@codemirror/view';
 import { isApple } from '../../../ui/keys.ts';
 import { microtasks } from './microtasks.ts';
 
@@ -80,5 +81,31 @@ export async function useClipboard(
     else clipboardData.setData('text/plain', selected);
     if (action === 'cut' && selected !== '') input('deleteByCut', 'delete');
   }
+  await microtasks();
+}
+
+/** Like Chromium on Android, it remembers the word by its offsets, whatever the editor writes around it. */
+export async function compose(view: EditorView, word: string): Promise<void> {
+  const field = focusedField();
+  send(new CompositionEvent('compositionstart', bubbling));
+  const from = field?.selectionStart ?? view.state.selection.main.from;
+  let to = field?.selectionEnd ?? view.state.selection.main.to;
+  for (let length = 1; length <= word.length; length++) {
+    const text = word.slice(0, length);
+    if (field) {
+      field.setRangeText(text, from, to, 'end');
+      send(new InputEvent('input', { ...bubbling, isComposing: true }));
+    } else {
+      const kept = length > 1 && view.state.sliceDoc(from, to) === text.slice(0, -1) ? length - 1 : 0;
+      view.dispatch({
+        changes: { from: from + kept, to, insert: text.slice(kept) },
+        selection: { anchor: from + length },
+        userEvent: 'input.type.compose',
+      });
+    }
+    to = from + length;
+    await microtasks();
+  }
+  send(new CompositionEvent('compositionend', bubbling));
   await microtasks();
 }

@@ -28,3 +28,5 @@ export class Letters {
     });
   }
 }
+
+export const pick = <T>(all: readonly T[], n: number): T | undefined => all[n % all.length];

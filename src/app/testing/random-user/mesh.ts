@@ -1,6 +1,11 @@
 /** Real replicas on virtual time, each linked to all others. Links differ in their delay, so edits cross in flight. */
-import { End, type Medium } from '../../../replica/line.testing.ts';
+import { assert } from '../../../base/assert.ts';
+import { End, page, spaceId, type Medium } from '../../../replica/line.testing.ts';
+import { heldBatches } from '../../../replica/log/concurrent-batches.ts';
 import { EventHeap } from '../../../sim/event-heap.ts';
+import { Conversion } from '../../../space/erasure/conversion.ts';
+import { countedIncarnation } from '../../../sync/generation.ts';
+import { encodeCarried } from '../../../sync/locks/carried.ts';
 import { microtasks } from './microtasks.ts';
 
 interface Link {
@@ -18,8 +23,37 @@ export class Mesh implements Medium {
   readonly #links = new Map<string, Link>();
   #linksMade = 0;
 
-  constructor(count: number) {
-    this.ends = Array.from({ length: count }, (_, n) => new End(this, n + 1));
+  readonly #generation: number;
+
+  constructor(count: number, generation = 0) {
+    this.#generation = generation;
+    this.ends = Array.from(
+      { length: count },
+      (_, n) => new End(this, n + 1, generation && countedIncarnation(generation, 0)),
+    );
+  }
+
+  /** The same devices after an erasure. The first one carries the page over, blanked by the code that ships. */
+  erased(): Mesh {
+    const generation = this.#generation + 1;
+    const next = new Mesh(this.ends.length, generation);
+    const [old] = this.ends;
+    const [carrier] = next.ends;
+    assert(old !== undefined && carrier !== undefined, 'a mesh has a device');
+    const { replicaId } = carrier.replica;
+    const context = { spaceId, generation, replicaId, deviceKey: new Uint8Array(32), wallMs: 0 };
+    const steps = Conversion.of(context, heldBatches(old.replica.delivered));
+    let step = steps.next();
+    while (step.done !== true) step = steps.next();
+    // These replicas follow no lock, without which they store a carrier but do not apply it.
+    for (const carried of step.value.carried.flat().filter(({ documentId }) => documentId === page))
+      for (const end of next.ends) {
+        const documents = end.replica.inspect(({ delivery }) => delivery.documents);
+        documents.applyCarried(carried);
+        if (end === carrier) documents.addPending(encodeCarried([carried]));
+      }
+    carrier.driver.edit(page, []);
+    return next;
   }
 
   after(forMs: number, run: () => void): void {

@@ -16,6 +16,8 @@ export interface Intent {
   readonly copies?: string;
   /** Signs that the person has made text knowingly. */
   readonly signs?: string;
+  /** It changes text away from the caret. */
+  readonly isElsewhere?: boolean;
   /** Undo or redo. */
   readonly reverts?: boolean;
 }
@@ -39,12 +41,13 @@ interface Phrase {
 
 type Pair = readonly [string, string];
 
-export const isRow = (line: string): boolean => line.includes('|');
+export const isRow = (line: string): boolean => /(?<!\\)\|/.test(line);
 const proseOf = ({ source }: Look): string[] => source.split('\n').filter(line => !isRow(line));
 const reviewOf = ({ conflicts, quoted }: Look): string => [...conflicts.flat(), ...quoted].join('\n');
 const textOf = ({ lines, tables }: Drawn): string =>
   [...lines.map(({ text }) => text), ...tables.flat(2)].join('\n');
 const countIn = (text: string, part: string): number => text.split(part).length - 1;
+const plain = (source: string): string => source.replace(/\\([!-/:-@[-`{-~])/g, '$1');
 const withoutMarks = (source: string): string => source.replace(/\]\([^)]*\)|[*_~`[\\]/g, '');
 const pairsIn = (letters: readonly string[]): Pair[] =>
   letters.slice(1).map((letter, at) => [letters[at] ?? '', letter]);
@@ -53,6 +56,10 @@ const areOnOneLine = (lines: readonly string[], [a, b]: Pair): boolean =>
 /** What is before a letter on its line. */
 const leadOf = ({ source }: Look, letter: string): string | undefined =>
   new RegExp(`^.*(?=${letter})`, 'm').exec(source)?.[0];
+
+/** A line without letters cannot be told from another. */
+const isBeside = (line: string, letters: ReadonlySet<string>): boolean =>
+  lettersIn(line).length === 0 || lettersIn(line).some(letter => letters.has(letter));
 
 function cellsOf(tables: readonly Grid[]): Map<string, CellAddress> {
   return new Map(
@@ -92,7 +99,8 @@ export class Model {
   readonly #restyled = new Set<string>();
   /** All that was copied. In code its Markdown shows as it is. */
   #copied = '';
-  #signs = '';
+  /** Signs that someone has made text, with the letters that have stood on their line. */
+  readonly #signs: { readonly signs: string; readonly beside: Set<string> }[] = [];
 
   constructor(start: Look) {
     this.#wrote(-1, lettersIn(start.source), start);
@@ -115,15 +123,27 @@ export class Model {
   }
 
   acted(device: number, intent: Intent, before: Look, after: Look): void {
-    this.#signs += intent.signs ?? '';
+    this.#followSigns(intent, before, after);
     this.#followLetters(device, intent, before, after);
     this.#followPhrases(intent, before, after);
     this.#followLines(intent, before, after);
     const letters = lettersIn(intent.writes ?? '');
     this.#wrote(device, letters, after);
     const [first] = letters;
-    if (first && before.cell && !cellsOf(after.tables).has(first))
+    if (first && !intent.isElsewhere && before.cell && !cellsOf(after.tables).has(first))
       this.faults.push(`misplaced: ${first} was typed in a cell, and is in none`);
+  }
+
+  #followSigns({ signs: written = '' }: Intent, before: Look, after: Look): void {
+    const was = before.source.split('\n');
+    const is = after.source.split('\n');
+    const removed = was.filter(line => !is.includes(line));
+    const added = lettersIn(is.filter(line => !was.includes(line)).join());
+    for (const { signs, beside } of this.#signs)
+      if (removed.some(line => isBeside(line, beside) && signs.split('').some(sign => line.includes(sign))))
+        for (const letter of added) beside.add(letter);
+    const signs = written.replace(/[^!-/:-~]/g, '');
+    if (signs !== '') this.#signs.push({ signs, beside: new Set([...added, ...lettersIn(written)]) });
   }
 
   #followLetters(
@@ -158,11 +178,10 @@ export class Model {
   }
 
   #followPhrases(
-    { writes = '', deletes = '', copies = '', reverts }: Intent,
+    { writes = '', deletes = '', copies = '', reverts, isElsewhere }: Intent,
     before: Look,
     after: Look,
   ): void {
-    const plain = (text: string): string => text.replaceAll('\\', '');
     const was = plain(before.source + reviewOf(before));
     const is = plain(after.source + reviewOf(after));
     for (const phrase of this.#phrases) {
@@ -171,7 +190,11 @@ export class Model {
         Math.max(0, before.from - text.length - 8),
         before.to + text.length + 8,
       );
-      const isInReach = reverts === true || plain(near + deletes + reviewOf(before)).includes(text);
+      const isInReach =
+        reverts === true ||
+        isElsewhere === true ||
+        deletes.includes(text) ||
+        plain(near + deletes + reviewOf(before)).includes(text);
       if (isInReach && countIn(is, text) < countIn(was, text)) phrase.isEdited = true;
       if (copies !== '' && text.split('').some(unit => copies.includes(unit)) && /\p{P}/u.test(text))
         phrase.isEdited = true;
@@ -190,7 +213,7 @@ export class Model {
     for (const number of numbersIn(writes)) this.#numbers.add(number);
   }
 
-  #followLines({ writes = '', deletes = '', reverts }: Intent, before: Look, after: Look): void {
+  #followLines({ writes = '', deletes = '', reverts, isElsewhere }: Intent, before: Look, after: Look): void {
     const was = before.source.split('\n');
     const is = after.source.split('\n');
     this.#neighbours = this.#neighbours.filter(pair => !areOnOneLine(was, pair) || areOnOneLine(is, pair));
@@ -198,7 +221,7 @@ export class Model {
       for (const letter of lettersIn(before.source + after.source)) this.#joined.add(letter);
     const [first] = lettersIn(writes);
     const line = was[countIn(before.source.slice(0, before.from), '\n')] ?? '';
-    if (first && before.from === before.to && /^(?:- (?:\[ \] )?)?$/.test(line))
+    if (first && !isElsewhere && before.from === before.to && /^(?:- (?:\[ \] )?)?$/.test(line))
       this.#lineStarts.set(first, after);
     for (const [letter] of [...was, ...is].map(lettersIn)) {
       if (letter === undefined) continue;
@@ -277,11 +300,7 @@ export class Model {
       if (count > 0 && deleters.size > 0 && copies === 0 && !isRestored)
         this.faults.push(`undeleted: ${letter}`);
     }
-    const all = [
-      text,
-      quoted.replaceAll('\\', ''),
-      ...page.lines.map(line => `${line.number} ${line.text}`),
-    ].join('\n');
+    const all = [text, plain(quoted), ...page.lines.map(line => `${line.number} ${line.text}`)].join('\n');
     for (const phrase of this.#phrases)
       if (!phrase.isEdited && !all.includes(phrase.text)) this.faults.push(`altered: ${phrase.text}`);
   }
@@ -302,7 +321,10 @@ export class Model {
       for (const phrase of this.#phrases) rest = rest.replaceAll(phrase.text, '');
       // "Keep both" writes a slash between the versions.
       const granted =
-        edited + this.#signs + (isCode ? this.#copied : '') + (this.#copied.includes(' / ') ? '/' : '');
+        edited +
+        this.#signs.flatMap(({ signs, beside }) => (isBeside(text, beside) ? signs : [])).join('') +
+        (isCode ? this.#copied : '') +
+        (this.#copied.includes(' / ') ? '/' : '');
       if (rest.match(/[!-/:-~]/g)?.some(sign => !granted.includes(sign))) this.faults.push(`syntax: ${text}`);
     }
   }

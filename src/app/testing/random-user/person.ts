@@ -2,8 +2,9 @@
 import { assertNever } from '../../../base/assert.ts';
 import type { Control, Device, Look } from './driver.ts';
 import { htmlOfExport } from './exported.ts';
-import type { Letters } from './letters.ts';
+import { pick, type Letters } from './letters.ts';
 import { isRow, type Intent, type Model } from './model.ts';
+import { checkCaretMove, checkCopy, checkFind, checkReplace, phraseOn } from './screen.ts';
 import type { Action, Story } from './story.ts';
 
 export interface Stage {
@@ -16,12 +17,12 @@ export interface Stage {
 
 /** Patterns for `Letters.fill`. */
 const words = ['xx', 'xx', ' xx', 'xx ', 'x x'];
-const literals = [' x*x x*x ', ' N*N*N ', 'N. x', '[x]: x', ' x_x_x '];
+const literals = [' x*x x*x ', ' N*N*N ', 'N. x', '[x]: x', ' x_x_x ', ' \\\\x\\x ', 'x-x'];
 const inlineShortcuts = [' **xx** ', ' *xx* ', ' _xx_ ', ' ~~xx~~ ', ' `xx` '];
 const lineShortcuts = ['# xx', '- xx', '1. xx', '> xx', '- [ ] xx'];
-const pastes = ['xx x', 'xx\nxx', 'xx\n\nxx'];
+const pastes = ['xx x', 'xx\nxx', 'xx\n\nxx', 'N. x\nN. x', ' x*x x*x '];
+const literalPastes = ['N. x\nN. x', ' *x* ', '# x'];
 
-const pick = <T>(all: readonly T[], n: number): T | undefined => all[n % all.length];
 const selected = ({ source, from, to, selectedCells }: Look): string =>
   selectedCells || source.slice(from, to);
 const lineBefore = ({ source, from }: Look): string => source.slice(0, from).split('\n').at(-1) ?? '';
@@ -51,6 +52,13 @@ function signsShown({ source }: Look, copied: string): string {
   return copied.replace(/[^]/g, sign => (shown.includes(sign) ? sign : ''));
 }
 
+/** Competing versions are drawn in their line, so they move with it. */
+const versionsIn = ({ conflicts }: Look, text: string): string =>
+  conflicts
+    .filter(([stored = '']) => text.includes(stored))
+    .map(versions => ` ${versions.join(' / ')}`)
+    .join('');
+
 /** A key that is not named here may replace the selection, and delete nothing else. */
 function intentOfKey(key: string, look: Look): Intent {
   const { source, from, to, cell } = look;
@@ -59,10 +67,7 @@ function intentOfKey(key: string, look: Look): Intent {
   if (/Mod-[bi]$/.test(key)) return {};
   if (key.endsWith('-k')) return { deletes: `${lines}\n` };
   if (/^(?:Shift-)?Alt-Arrow(?:Up|Down)$/.test(key) && !cell) {
-    const neighbour = key.endsWith('Up')
-      ? source.slice(0, from).split('\n').at(-2)
-      : source.slice(to).split('\n')[1];
-    const copies = `${lines}\n${neighbour ?? ''}`;
+    const copies = lines + versionsIn(look, lines);
     return { copies, signs: signsShown(look, copies) };
   }
   if (selected(look) !== '' || !/Backspace|Delete/.test(key)) return { deletes: selected(look) };
@@ -107,6 +112,31 @@ export class Person {
     this.#look = look;
   }
 
+  get look(): Look {
+    return this.#look;
+  }
+
+  /** The driver has connected all devices. */
+  rejoin(): Promise<void> {
+    this.#isOnline = true;
+    return this.resume();
+  }
+
+  setOnline(isOnline: boolean): Promise<void> {
+    this.#isOnline = isOnline;
+    this.#stage.note(this.#number, isOnline ? 'goes online' : 'goes offline');
+    return this.#device.setOnline(isOnline);
+  }
+
+  async select(anchor: number, head = anchor): Promise<void> {
+    await this.#device.select(anchor, head);
+    this.#look = await this.#device.look();
+  }
+
+  #report(faults: readonly string[]): void {
+    this.#stage.model.faults.push(...faults);
+  }
+
   async moveTo(place: 'stay' | 'caret' | 'range' | 'cell', where: number): Promise<void> {
     const { source, tables, cell } = this.#look;
     const isInTables = this.#stage.story.scope === 'tables';
@@ -126,30 +156,53 @@ export class Person {
       const head = place === 'range' ? pick(later.slice(0, where % 7 === 0 ? 40 : 6), detail >> 3) : anchor;
       await this.#device.select(anchor, head ?? anchor);
     }
+    const before = this.#look;
     this.#look = await this.#device.look();
+    this.#report(checkCaretMove(before, this.#look));
   }
 
-  async act(action: Action, which: number): Promise<void> {
+  async act(action: Exclude<Action, 'clash' | 'erase'>, which: number): Promise<void> {
+    await this.#act(action, which);
+  }
+
+  async #act(action: Parameters<Person['act']>[0], which: number): Promise<unknown> {
     switch (action) {
+      case 'compose':
+        if (which % 4 === 0 && selected(this.#look) === '') {
+          await this.press('Mod-b');
+          await this.type('xx。', 'composed');
+          await this.press('Mod-b');
+        }
+        return this.type('xxx', 'composed');
+      case 'find':
+        return this.#find(which);
+      case 'replace':
+        return this.#replace(which);
+      case 'drag':
+        return this.#drag(which);
+      case 'slash':
+        return this.#slash(which);
+      case 'mention':
+        return this.#mention();
       case 'word':
-        return this.#type(pick(words, which));
+        return this.type(pick(words, which));
       case 'number':
-        return this.#type('N');
+        return this.type('N');
       case 'literal':
-        return this.#type(pick(literals, which));
+        return this.type(pick(literals, which));
       case 'shortcut':
         return this.#typeShortcut(which);
       case 'enter':
-        return this.#press(which % 8 === 0 ? 'Shift-Enter' : 'Enter');
+        return this.press(which % 8 === 0 ? 'Shift-Enter' : 'Enter');
       case 'backspace':
-        return this.#press('Backspace');
+        return this.press('Backspace');
       case 'delete':
-        return this.#press('Delete');
+        return this.press('Delete');
       case 'emphasis':
-        await this.#press(which % 3 === 0 ? 'Mod-i' : 'Mod-b');
-        return which % 2 === 0 && selected(this.#look) === '' ? this.#type(pick(words, which)) : undefined;
+        await this.press(which % 3 === 0 ? 'Mod-i' : 'Mod-b');
+        return which % 2 === 0 && selected(this.#look) === '' ? this.type(pick(words, which)) : undefined;
       case 'key':
-        await this.#press(pick(await this.#device.keys(), which) ?? '');
+        await this.press(pick(await this.#device.keys(), which) ?? '');
         return this.#click('menu', which);
       case 'menu':
         await this.#device.press('Alt-F10');
@@ -165,21 +218,18 @@ export class Person {
       case 'paste':
         return this.#paste(which);
       case 'undo':
-        return this.#press('Mod-z');
+        return this.press('Mod-z');
       case 'redo':
-        return this.#press('Mod-Shift-z');
+        return this.press('Mod-Shift-z');
       case 'review':
         return this.#review(which);
       case 'network':
-        if (!this.#stage.story.hasPartitions) return;
-        this.#isOnline = !this.#isOnline;
-        this.#stage.note(this.#number, this.#isOnline ? 'goes online' : 'goes offline');
-        return this.#device.setOnline(this.#isOnline);
+        return this.#stage.story.hasPartitions && this.setOnline(!this.#isOnline);
       case 'reload':
         await this.#device.reload();
         this.#look = await this.#device.look();
         this.#stage.note(this.#number, 'reloads', this.#look);
-        return;
+        return undefined;
       default:
         return assertNever(action);
     }
@@ -203,14 +253,15 @@ export class Person {
     );
   }
 
-  #press(key: string): Promise<void> {
+  press(key: string): Promise<void> {
     return this.#do(`presses ${key}`, intentOfKey(key, this.#look), () => this.#device.press(key));
   }
 
-  async #type(pattern = '', isMarkdown = false): Promise<void> {
-    if (isInSource(this.#look)) return;
+  /** Returns the text that it has typed. */
+  async type(pattern = '', how: 'keys' | 'markdown' | 'composed' = 'keys'): Promise<string> {
+    if (isInSource(this.#look)) return '';
     const text = this.#stage.letters.fill(pattern);
-    const writes = isMarkdown ? text.replace(/[!-~]/g, '') : text;
+    const writes = how === 'markdown' ? text.replace(/[!-~]/g, '') : text;
     const deletes = selected(this.#look);
     // After Bold or Italic, the start of a line is styled text and no shortcut. Below a list, "1." stays as it is
     // typed, since an item would be drawn with another number.
@@ -221,11 +272,13 @@ export class Person {
       deletes,
       signs: lineShortcuts.includes(pattern) && noShortcut.test(lineBefore(after)) ? text : '',
     });
-    await this.#do(`types "${text}"`, intent, () => this.#device.type(text));
+    if (how === 'composed') await this.#do(`composes "${text}"`, intent, () => this.#device.compose(text));
+    else await this.#do(`types "${text}"`, intent, () => this.#device.type(text));
+    return text;
   }
 
   /** Markdown is typed where it has a meaning: outside code and other marks. */
-  #typeShortcut(which: number): Promise<void> {
+  #typeShortcut(which: number): Promise<string> {
     const look = this.#look;
     // An opening delimiter that would pair with a later one stays as it is typed.
     const [rest = ''] = look.source.slice(look.to).split('\n\n', 1);
@@ -234,9 +287,9 @@ export class Person {
       isInCode(look) ||
       /[*_~`]/.test(lineBefore(look) + selected(look))
     )
-      return this.#type('xx');
+      return this.type('xx');
     const isEmpty = lineBefore(look) + selected(look) + lineAfter(look) === '';
-    return this.#type(pick(isEmpty ? lineShortcuts : inlineShortcuts, which), true);
+    return this.type(pick(isEmpty ? lineShortcuts : inlineShortcuts, which), 'markdown');
   }
 
   async #click(control: Control, which: number): Promise<void> {
@@ -265,6 +318,7 @@ export class Person {
     return this.#do(isCut ? 'cuts' : 'copies', { deletes: isCut ? taken : '' }, async () => {
       this.#copiedSigns = signsShown(look, taken);
       this.#clipboard = await this.#device.copy(isCut);
+      this.#report(checkCopy(look, this.#clipboard));
     });
   }
 
@@ -272,23 +326,85 @@ export class Person {
     const look = this.#look;
     if (isInSource(look)) return;
     const isOwn = this.#clipboard !== '' && which % 5 > 0;
+    const source = pick(['text', 'plain', 'text', 'word processor'] as const, which >> 6);
+    const patterns = source === 'text' ? pastes : literalPastes;
     const text = isOwn
       ? this.#clipboard
-      : this.#stage.letters.fill(pick(look.cell ? [...pastes, 'xx\txx\nxx\txx'] : pastes, which) ?? '');
+      : this.#stage.letters.fill(pick(look.cell ? [...patterns, 'xx\txx\nxx\txx'] : patterns, which) ?? '');
     // Only cells from a spreadsheet, which have tabs, replace other cells.
     const { table = -1, row = 0, column = 0 } = text.includes('\t') ? (look.cell ?? {}) : {};
     const covered = text
       .split('\n')
       .map((line, n) => look.tables[table]?.[row + n]?.slice(column, column + line.split('\t').length));
     await this.#do(
-      `pastes ${JSON.stringify(text)}`,
+      `pastes ${JSON.stringify(text)} (${isOwn ? 'own' : String(source)})`,
       {
         deletes: selected(look) + covered.join(''),
         signs: isOwn ? this.#copiedSigns : '',
         [isOwn ? 'copies' : 'writes']: text,
       },
-      () => this.#device.paste(isOwn ? undefined : text),
+      () => this.#device.paste(isOwn ? undefined : text, source),
     );
+  }
+
+  async #find(which: number): Promise<void> {
+    const look = this.#look;
+    const text = phraseOn(look, which);
+    if (text === undefined) return;
+    await this.#do(`finds "${text}"`, {}, async () =>
+      this.#report(checkFind(look, text, await this.#device.find(text))),
+    );
+  }
+
+  async #replace(which: number): Promise<void> {
+    const look = this.#look;
+    const isSign = which % 4 === 0;
+    const text = isSign ? '-' : phraseOn(look, which);
+    // A new letter must be written once, and only Review can replace a version that is not stored.
+    if (text === undefined || look.conflicts.length > 0) return;
+    if (!isSign && look.source.split(text.charAt(0)).length > 2) return;
+    const replacement = isSign
+      ? '–'
+      : this.#stage.letters.fill(pick(['xx', 'x', '*x*', 'x|x'], which >> 2) ?? '');
+    const intent = { deletes: text, writes: isSign ? '' : replacement, isElsewhere: true };
+    await this.#do(`replaces "${text}" by "${replacement}"`, intent, () =>
+      this.#device.find(text, replacement),
+    );
+    this.#report(checkReplace(look, this.#look, text, replacement));
+  }
+
+  async #drag(which: number): Promise<void> {
+    if (selected(this.#look) === '') await this.moveTo('range', 13 * which);
+    const look = this.#look;
+    const to = pick(caretPlaces(look.source).flat(), which) ?? 0;
+    if (look.cell || selected(look) === '' || look.source.includes('```')) return;
+    let copies = '';
+    const intent = (): Intent => ({
+      copies,
+      deletes: selected(look),
+      signs: signsShown(look, selected(look)),
+      isElsewhere: true,
+    });
+    await this.#do(`drags to ${String(to)}`, intent, async () => {
+      copies = await this.#device.drag(to);
+    });
+  }
+
+  /** `/` offers its menu at the start of a line. */
+  async #slash(which: number): Promise<void> {
+    if (this.#look.cell || isInCode(this.#look)) return;
+    await this.press('Enter');
+    if (lineBefore(this.#look) + lineAfter(this.#look) !== '') return;
+    await this.#device.type('/');
+    await this.#click('menu', which);
+  }
+
+  async #mention(): Promise<void> {
+    if (isInSource(this.#look)) return;
+    await this.#do('mentions everyone', { writes: '@everyone', deletes: selected(this.#look) }, async () => {
+      await this.#device.type(' @ev');
+      await this.#device.press('Enter');
+    });
   }
 
   async #review(which: number): Promise<void> {

@@ -3,12 +3,13 @@
  * depend on the identity of CodeMirror's classes or facets.
  */
 import type { EditorView, KeyBinding } from '@codemirror/view';
-import { isDrawable, openConflicts, versionTexts } from '../../../workspace/model/conflicts.ts';
+import { isDrawable, openConflicts, versionTexts } from '../../../space/pages/conflicts.ts';
 import { entriesFor } from '../../merge/open-entries.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { drawnIn } from './drawn.ts';
-import type { Look } from './driver.ts';
+import type { Look, Device, PasteSource } from './driver.ts';
 import { focusedField, useClipboard } from './keyboard.ts';
+import { microtasks } from './microtasks.ts';
 
 export { drawnIn };
 
@@ -20,6 +21,7 @@ export function lookAt({ state, contentDOM }: EditorView, session: SpaceSession)
     from: state.selection.main.from,
     to: state.selection.main.to,
     tables: tables.flatMap(table => drawnIn(table).tables),
+    lines: drawnIn(contentDOM).lines,
     cell: open && {
       table: tables.findIndex(table => table.contains(open)),
       row: open.closest('tr')?.rowIndex ?? 0,
@@ -61,8 +63,61 @@ export async function copy(isCut: boolean): Promise<Copied> {
   return Object.fromEntries(data.types.map(type => [type, data.getData(type)]));
 }
 
+export async function pasteText(text: string, source: PasteSource = 'text'): Promise<void> {
+  const keys = { key: 'V', ctrlKey: true, shiftKey: true, bubbles: true };
+  if (source === 'plain') document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', keys));
+  const html = text.replace(/.+/g, '<p>$&</p>');
+  await paste({ 'text/plain': text, ...(source === 'word processor' && { 'text/html': html }) });
+}
+
 export function paste(copied: Copied): Promise<void> {
   const data = new DataTransfer();
   for (const [type, text] of Object.entries(copied)) data.setData(type, text);
   return useClipboard('paste', data);
+}
+
+/** Find must be open. */
+export async function find(
+  { dom, contentDOM }: EditorView,
+  text: string,
+  replacement?: string,
+): ReturnType<Device['find']> {
+  const click = (selector: string): void => dom.querySelector<HTMLElement>(`.cm-find ${selector}`)?.click();
+  const fill = (name: string, value: string): void => {
+    const field = dom.querySelector<HTMLInputElement>(`input[aria-label="${name}"]`);
+    if (field === null) throw new Error(`Find has no field "${name}"`);
+    field.value = value;
+    field.dispatchEvent(new Event('input'));
+  };
+  await microtasks();
+  click('[aria-pressed=false]');
+  fill('Find', text);
+  const status = dom.querySelector('.cm-find [role=status]')?.textContent ?? '';
+  if (replacement === undefined) click('[aria-label=Next]');
+  else {
+    click('[aria-expanded=false]');
+    fill('Replace with', replacement);
+    click('[aria-label="Replace all"]');
+  }
+  const { tables } = drawnIn(contentDOM);
+  click('[aria-label=Close]');
+  await microtasks();
+  return { status, tables };
+}
+
+export async function drag(view: EditorView, to: number): Promise<string> {
+  const box = view.coordsAtPos(to);
+  if (box === null) return '';
+  const dataTransfer = new DataTransfer();
+  const init = {
+    bubbles: true,
+    cancelable: true,
+    dataTransfer,
+    clientX: box.left,
+    clientY: (box.top + box.bottom) / 2,
+  };
+  for (const type of ['dragstart', 'drop', 'dragend'])
+    view.contentDOM.dispatchEvent(new DragEvent(type, init));
+  await microtasks();
+  return dataTransfer.getData('text/plain');
 }

@@ -1,5 +1,5 @@
 /** The random user on editors in one page. docs/testing.md describes the settings. */
-import { beforeAll, expect, test, vi } from 'vitest';
+import { beforeAll, expect, inject, test, vi } from 'vitest';
 import { page } from 'vitest/browser';
 import '../../../ui/tokens.css';
 import { openInPage } from './in-page.ts';
@@ -7,6 +7,7 @@ import { reportOf, runSeed, runStory } from './run-story.ts';
 import { Stories, type Story } from './story.ts';
 
 const settings = import.meta.env as Readonly<Record<string, string | undefined>>;
+const firstSeed = inject('properties').seed;
 const stories = new Stories(settings.VITE_SCOPE as Story['scope'] | undefined);
 
 beforeAll(async () => {
@@ -28,6 +29,8 @@ async function expectSeeds(seeds: readonly number[]): Promise<void> {
       reports.length < Number(settings.VITE_SHRINK ?? 1),
     );
     if (report !== undefined) reports.push(report);
+    // A long search shows its findings as it goes.
+    if (settings.VITE_SEEDS !== undefined) console.warn(report ?? `Passed seed ${String(seed)}`);
   }
   expect(reports.length, `${reports.join('\n\n')}\n\nFailed seeds`).toBe(0);
 }
@@ -52,9 +55,9 @@ else if (seeds !== undefined)
   );
 else {
   test('people who write together at random lose no word, and see none that nobody wrote', () =>
-    expectSeeds(range(1, 3)));
+    expectSeeds(range(firstSeed, 3)));
   test('the same holds for 40 more seeds', { tags: 'rest' }, () => expectSeeds(range(4, 40)));
-  test('devices that all repair doubled markup come to rest', { tags: 'rest' }, () => expectSeeds([1698]));
+
   test.for(range(0, 20))('the same holds for hundred number %i of 2,000 seeds', { tags: 'slow' }, hundred =>
     expectSeeds(range(100 * hundred + 1, 100)),
   );

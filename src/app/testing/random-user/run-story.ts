@@ -1,6 +1,8 @@
 /** Runs a story on a driver's devices, and checks the result against the model. */
 import { diffArrays } from 'diff';
 import fc from 'fast-check';
+import { assert } from '../../../base/assert.ts';
+import { clash } from './clash.ts';
 import type { Driver, OpenDriver } from './driver.ts';
 import { Letters } from './letters.ts';
 import { Model } from './model.ts';
@@ -20,21 +22,45 @@ export interface Outcome {
   readonly transcript: string;
 }
 
-async function runSteps(driver: Driver, stage: Stage): Promise<void> {
+async function peopleAt(driver: Driver, stage: Stage): Promise<Person[]> {
   const people: Person[] = [];
   for (const [number, device] of driver.devices.entries())
     people.push(new Person(number, device, stage, await device.look()));
+  return people;
+}
+
+async function runSteps(driver: Driver, stage: Stage): Promise<void> {
+  let people = await peopleAt(driver, stage);
   let last: Parameters<Person['moveTo']> = ['caret', 0];
+  const meet = async (): Promise<void> => {
+    await driver.settle();
+    for (const person of people) await person.rejoin();
+  };
   for (const [device, place, where, action, which, pauseMs] of stage.story.steps) {
     const person = people[device % people.length];
-    await person?.resume();
-    if (place !== 'stay' && place !== 'same') last = [place, where];
-    await (place === 'stay' ? person?.moveTo(place, where) : person?.moveTo(...last));
-    await person?.act(action, which);
+    const other = people[(device + 1) % people.length];
+    assert(person !== undefined && other !== undefined, 'a story has people');
+    if (action === 'clash') await clash({ first: person, second: other, meet, stage }, where, which);
+    else if (action === 'erase') {
+      await meet();
+      // Erasing drops what Review holds, after a question to which these people say no.
+      if (people.some(({ look }) => look.conflicts.length + look.quoted.length > 0)) continue;
+      stage.note(0, 'erases the history');
+      await driver.erase();
+      people = await peopleAt(driver, stage);
+      for (const one of people) {
+        await one.resume();
+        await one.moveTo('caret', where);
+      }
+    } else {
+      await person.resume();
+      if (place !== 'stay' && place !== 'same') last = [place, where];
+      await (place === 'stay' ? person.moveTo(place, where) : person.moveTo(...last));
+      await person.act(action, which);
+    }
     await driver.wait(pauseMs);
   }
-  await driver.settle();
-  for (const person of people) await person.resume();
+  await meet();
   const states = [];
   for (const device of driver.devices)
     states.push({ look: await device.look(), views: await device.views() });

@@ -6,7 +6,15 @@ import fc from 'fast-check';
 
 /** By how often they occur. */
 const actions = {
-  word: 16,
+  word: 12,
+  compose: 6,
+  find: 2,
+  replace: 2,
+  drag: 2,
+  slash: 2,
+  mention: 1,
+  clash: 4,
+  erase: 1,
   number: 5,
   literal: 4,
   shortcut: 3,

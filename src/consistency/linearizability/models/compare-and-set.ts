@@ -9,18 +9,22 @@ import {
   indexesOf,
   isSameValue,
   registerModel,
+  type AnyValue,
   type RegisterInput,
   type RegisterOutput,
   type Value,
 } from './register.ts';
 
-export type CasInput =
-  | RegisterInput
-  | { readonly type: 'cas'; readonly key: string; readonly from: Value; readonly to: Value };
+export type CasInput<V = AnyValue> =
+  | RegisterInput<V>
+  | { readonly type: 'cas'; readonly key: string; readonly from: V; readonly to: V };
 
-export type CasOutput = RegisterOutput | { readonly type: 'swapped' } | { readonly type: 'refused' };
+export type CasOutput<V = AnyValue> =
+  | RegisterOutput<V>
+  | { readonly type: 'swapped' }
+  | { readonly type: 'refused' };
 
-export const casModel: Model<Value, CasInput, CasOutput> = {
+const model: Model<Value, CasInput<Value>, CasOutput<Value>> = {
   name: 'compare-and-set',
   initial: null,
   validate: /* @__PURE__ */ validatorOf(
@@ -35,7 +39,7 @@ export const casModel: Model<Value, CasInput, CasOutput> = {
   step(state, input, output) {
     if (input.type !== 'cas') {
       if (output?.type === 'swapped' || output?.type === 'refused') return undefined;
-      return registerModel.step(state, input, output);
+      return registerModel.step(state, input, output) as Value;
     }
     const swaps = isSameValue(state, input.from);
     if (output !== undefined && output.type !== (swaps ? 'swapped' : 'refused')) return undefined;
@@ -75,3 +79,5 @@ export const casModel: Model<Value, CasInput, CasOutput> = {
     return input.type === 'cas' && isSameValue(left, input.from) ? 'value' : undefined;
   },
 };
+
+export const casModel: Model<AnyValue, CasInput, CasOutput> = model;

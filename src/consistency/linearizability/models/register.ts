@@ -6,13 +6,19 @@ import { validatorOf } from '../validate.ts';
 /** Compared by content. `undefined` is the same as null. */
 export type Value = number | string | boolean | object | null | undefined;
 
-export type RegisterInput =
+/** Unless a program names the type of its values, it may write any and read them as what it wrote. */
+// oxlint-disable-next-line typescript/no-explicit-any
+export type AnyValue = any;
+
+export type RegisterInput<V = AnyValue> =
   | { readonly type: 'read'; readonly key: string }
-  | { readonly type: 'write'; readonly key: string; readonly value: Value };
+  | { readonly type: 'write'; readonly key: string; readonly value: V };
 
-export type RegisterOutput = { readonly type: 'value'; readonly value: Value } | { readonly type: 'written' };
+export type RegisterOutput<V = AnyValue> =
+  | { readonly type: 'value'; readonly value: V }
+  | { readonly type: 'written' };
 
-export const registerModel: Model<Value, RegisterInput, RegisterOutput> = {
+const model: Model<Value, RegisterInput<Value>, RegisterOutput<Value>> = {
   name: 'register',
   initial: null,
   validate: /* @__PURE__ */ validatorOf(
@@ -45,6 +51,8 @@ export const registerModel: Model<Value, RegisterInput, RegisterOutput> = {
       ? 'value'
       : undefined,
 };
+
+export const registerModel: Model<AnyValue, RegisterInput, RegisterOutput> = model;
 
 /** A number and the text that looks like it are two values. */
 export function keyOfValue(value: Value): string | number {

@@ -13,6 +13,8 @@ import { pathOf, type DocumentBatch } from '../messages.ts';
 export type Edited = DocumentBatch | undefined;
 
 export abstract class Handle {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'DocumentValue';
   protected readonly document: Document;
   protected readonly container: Container;
 

@@ -21,7 +21,10 @@ export interface LinkRecord {
 }
 
 const tagBytes = 16;
-const sealedLengthMax = Math.ceil(((1 + frameBytesMax + tagBytes) * 4) / 3);
+/** The characters of a body after its dial. */
+export const sealedLengthOf = (frameBytes: number): number =>
+  Math.ceil(((1 + frameBytes + tagBytes) * 4) / 3);
+const sealedLengthMax = sealedLengthOf(frameBytesMax);
 
 function numbered(count: number): AesGcmParams {
   const iv = new Uint8Array(12);

@@ -6,7 +6,7 @@
  */
 import { assert, assertNever } from '../../../base/assert.ts';
 import { toHex, utf8 } from '../../../base/bytes.ts';
-import { encodeReceipt, Receipts } from '../../receipts.ts';
+import { encodeReceipt, Receipts, relayedReceiptBytesMin } from '../../receipts.ts';
 import { SendQueue } from '../../send-queue.ts';
 import type { KeyShare } from '../../signals.ts';
 import type { Lane, LinkId } from '../../transport.ts';
@@ -52,7 +52,7 @@ export class RelayedCarrier implements Carrier {
   readonly #events: RelayedCarrierEvents;
   readonly #command: (command: TunnelCommand) => void;
   readonly #queue: SendQueue;
-  readonly #receipts = new Receipts();
+  readonly #receipts = new Receipts(relayedReceiptBytesMin);
   #exchange: KeyExchange | undefined;
   #agreed: Agreed | undefined;
   #state: 'keys' | 'offered' | 'tunnel' | 'open' | 'up' | 'closed' = 'keys';

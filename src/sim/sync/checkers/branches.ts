@@ -71,8 +71,8 @@ export class Branches implements SyncChecker {
    */
   readonly #promised = new WeakMap<Device, { readonly keys: DeviceKeys; readonly ids: Set<BatchId> }>();
   /** Devices whose disk held it at some time: one bit each. */
-  readonly #everHeld = new Map<BatchId, number>();
-  readonly #numbered = new Map<string, number>();
+  readonly #everHeld = new Map<BatchId, bigint>();
+  readonly #numbered = new Map<string, bigint>();
   /** By device, author and number. */
   readonly #rows = new Map<string, BatchId>();
   readonly #left = new Map<Node, { readonly ids: readonly BatchId[]; readonly epoch: number }>();
@@ -196,13 +196,13 @@ export class Branches implements SyncChecker {
       const id =
         this.#rows.get(rowOf(process, replicaId, sequence)) ??
         known.batches.find(one => one.replicaId === replicaId && one.sequence === sequence)?.id;
-      const ofBranch = id === undefined ? 0 : (this.#everHeld.get(id) ?? 0);
+      const ofBranch = id === undefined ? 0n : (this.#everHeld.get(id) ?? 0n);
       // A replica that knows of no fork cannot tell that others have another batch with that
       // number.
       const knows = process.replica.forkedDevices.has(process.replica.deviceId);
       const held = knows ? ofBranch : this.#everNumbered(replicaId, sequence);
       must(
-        (held & ~(1 << index)) !== 0,
+        (held & ~(1n << BigInt(index))) !== 0n,
         settledOnly,
         () => `${nameOf(process)} settles batch ${String(sequence)}, which no other device has`,
       );
@@ -215,8 +215,14 @@ export class Branches implements SyncChecker {
     for (const { replicaId, sequence, batchId } of batches) {
       known.confirmed.add(batchId);
       const number = `${replicaId} ${String(sequence)}`;
-      this.#numbered.set(number, (this.#numbered.get(number) ?? 0) | (1 << process.node.device.index));
-      this.#everHeld.set(batchId, (this.#everHeld.get(batchId) ?? 0) | (1 << process.node.device.index));
+      this.#numbered.set(
+        number,
+        (this.#numbered.get(number) ?? 0n) | (1n << BigInt(process.node.device.index)),
+      );
+      this.#everHeld.set(
+        batchId,
+        (this.#everHeld.get(batchId) ?? 0n) | (1n << BigInt(process.node.device.index)),
+      );
       if (known.closed.has(batchId)) this.#rows.set(rowOf(process, replicaId, sequence), batchId);
     }
     if (!process.alive) this.stopped(process);
@@ -291,8 +297,8 @@ export class Branches implements SyncChecker {
   }
 
   /** Devices whose disk held some batch of that number. */
-  #everNumbered(replicaId: ReplicaId, sequence: number): number {
-    return this.#numbered.get(`${replicaId} ${String(sequence)}`) ?? 0;
+  #everNumbered(replicaId: ReplicaId, sequence: number): bigint {
+    return this.#numbered.get(`${replicaId} ${String(sequence)}`) ?? 0n;
   }
 
   #promisedTo(device: Device): Set<BatchId> {

@@ -54,7 +54,7 @@ export class ClaimedCopies implements SyncChecker<CheckedReplica> {
     if (counts === undefined) this.#held.set(device, (counts = []));
     const entries = this.#world.ledger.logs[log]?.entries ?? [];
     let count = counts[log] ?? 0;
-    while (((entries[count]?.everHeld ?? 0) & (1 << device)) !== 0) count++;
+    while (((entries[count]?.everHeld ?? 0n) & (1n << BigInt(device))) !== 0n) count++;
     counts[log] = count;
     return count;
   }

@@ -73,11 +73,11 @@ export class Durability implements SyncChecker<CheckedReplica> {
     }
     // A liar's word settles rows.
     if (this.#world.plan.strangers.length > 0) return;
-    const own = 1 << process.node.device.index;
+    const own = 1n << BigInt(process.node.device.index);
     for (const row of settled) {
-      const everHeld = this.#world.ledger.entry(row.replicaId, row.sequence)?.everHeld ?? 0;
+      const everHeld = this.#world.ledger.entry(row.replicaId, row.sequence)?.everHeld ?? 0n;
       must(
-        (everHeld & ~own) !== 0,
+        (everHeld & ~own) !== 0n,
         settledOnly,
         () => `${nameOf(process)} settles batch ${String(row.sequence)}, which no other device has`,
       );
@@ -88,7 +88,7 @@ export class Durability implements SyncChecker<CheckedReplica> {
     if (!result.ok) return;
     this.#world.counts.commits++;
     if (snapshot) this.#world.counts.snapshots++;
-    const bit = 1 << process.node.device.index;
+    const bit = 1n << BigInt(process.node.device.index);
     for (const { replicaId, sequence, batchId } of batches) {
       const log = this.#world.ledger.log(replicaId);
       const entry = log.entries[sequence];

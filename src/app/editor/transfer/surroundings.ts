@@ -15,5 +15,10 @@ export function isWithin(
   return node !== null;
 }
 
-export const isInCode = (state: EditorState): boolean =>
-  isWithin(state, ['FencedCode', 'CodeBlock', 'InlineCode']);
+export function isInCode(state: EditorState): boolean {
+  const { from, to } = state.selection.main;
+  return (
+    isWithin(state, ['FencedCode', 'CodeBlock']) ||
+    (from > 0 && isWithin(state, ['InlineCode'], { from: from - 1, to: to + 1 }))
+  );
+}

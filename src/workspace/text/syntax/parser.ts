@@ -1,13 +1,18 @@
 /** The parser of pages: @lezer/markdown with GitHub's extensions, our own, and bounds on its work. */
-import { defineLanguageFacet, languageDataProp } from '@codemirror/language';
-import { Strikethrough, Table, TaskList, parser, type MarkdownConfig } from '@lezer/markdown';
+import type { Input } from '@lezer/common';
+import {
+  Strikethrough,
+  Table,
+  TaskList,
+  parser,
+  type MarkdownConfig,
+  type MarkdownParser,
+} from '@lezer/markdown';
 import { addresses } from './addresses.ts';
 import { footnotes } from './footnotes.ts';
 import { findFrontMatter, frontMatter } from './front-matter.ts';
 import { innerBrackets } from './inner-brackets.ts';
 import { steadyParse } from './steady-parse.ts';
-
-export const languageData = defineLanguageFacet();
 
 /**
  * Quotes in lists in quotes, deeper than anybody reads. Code that walks a deeper tree would fail.
@@ -49,17 +54,38 @@ const bounded: MarkdownConfig = {
   ],
 };
 
-export const markdownParser = parser.configure([
-  [Table, TaskList, Strikethrough, addresses],
-  [frontMatter, footnotes, innerBrackets],
-  bounded,
-  { props: [languageDataProp.add({ Document: languageData })] },
-]);
-findFrontMatter(markdownParser);
-const createParse = markdownParser.createParse.bind(markdownParser);
-markdownParser.createParse = (...args) => steadyParse(createParse(...args));
 /** Every inline mark and address has one of these. Most cells of a table have none, and each key parses all cells. */
 export const inlineSign = /[\n\\`*_~[\]<&:@]|www\./i;
-const parseInline = markdownParser.parseInline.bind(markdownParser);
-markdownParser.parseInline = (text, offset) =>
-  text.length > inlineUnitsMax || !inlineSign.test(text) ? [] : parseInline(text, offset);
+
+/** A program may write CRLF. To the parser a CR is a trailing space, so no position moves. */
+const withoutReturns = (input: Input): Input => ({
+  length: input.length,
+  lineChunks: input.lineChunks,
+  chunk(from) {
+    const chunk = input.chunk(from);
+    // A string's chunk is all the rest of it, and the parser wants one line.
+    const line = chunk.slice(0, chunk.indexOf('\n') + 1 || undefined);
+    // It allows no space behind a table's row of dashes.
+    return line.includes('\r') ? line.replace(/^([\s>|:-]+)\|\r/, '$1 |').replaceAll('\r', ' ') : line;
+  },
+  read: (from, to) => input.read(from, to).replaceAll('\r', ' '),
+});
+
+/** `more`: what an editor attaches to the nodes. */
+export function pageParser(more: MarkdownConfig = {}): MarkdownParser {
+  const made = parser.configure([
+    [Table, TaskList, Strikethrough, addresses],
+    [frontMatter, footnotes, innerBrackets],
+    bounded,
+    more,
+  ]);
+  findFrontMatter(made);
+  const createParse = made.createParse.bind(made);
+  made.createParse = (input, ...rest) => steadyParse(createParse(withoutReturns(input), ...rest));
+  const parseInline = made.parseInline.bind(made);
+  made.parseInline = (text, offset) =>
+    text.length > inlineUnitsMax || !inlineSign.test(text) ? [] : parseInline(text, offset);
+  return made;
+}
+
+export const markdownParser = /* @__PURE__ */ pageParser();

@@ -2,15 +2,18 @@
  * Competing versions of a word, number or cell. The text holds one of them, and an entry of Review holds all,
  * until someone picks. docs/protocols/app-documents.md has the stored form.
  */
+import { toHex, utf8 } from '../../base/bytes.ts';
 import { isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
+import { parseOpId } from '../../crdt/parse-op-id.ts';
 import type { Text } from '../../crdt/text/text.ts';
+import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import type { Value } from '../../crdt/value.ts';
-import { nodeOf } from './edits.ts';
-import type { Values } from './session.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
 
 export interface ConflictSession {
-  readonly catalogue: Values;
+  readonly catalogue: { readonly document: Document };
   pageOf(documentId: DocumentId): { crdt(): Text };
 }
 
@@ -43,6 +46,29 @@ const spliceType = 'replacement';
 export const versionTexts = ({ versions, isSplice }: Conflict): string[] => [
   ...new Set(versions.map(({ text }) => (isSplice ? text : text.replaceAll('\n', ' ')).trim())),
 ];
+
+export const deletedVersion = '(deleted)';
+
+/** The Markdown that is drawn behind the stored version. */
+export const versionsBehind = (conflict: Conflict): string =>
+  conflict.isSplice
+    ? ''
+    : versionTexts(conflict)
+        .map((text, n) => (n === 0 && text !== '' ? '' : text || deletedVersion))
+        .join(' / ');
+
+const overwrittenFlag = (key: string): string =>
+  `settled1 ${toHex(nobleCrypto.sha256(utf8(key)).subarray(0, 8))}`;
+
+export const isOverwritten = (text: Text, key: string): boolean =>
+  text.extras?.marks.latestIn({ id: null, assoc: -1 }, { id: null, assoc: 1 }, overwrittenFlag(key))
+    ?.value === true;
+
+/** Hides these entries by flags in the text, which are sent and undone with the edit. Closing them would be final. */
+export function markOverwritten(transaction: TextTransaction, keys: readonly string[]): void {
+  for (const key of keys)
+    if (!isOverwritten(transaction.text, key)) transaction.flag(overwrittenFlag(key), true);
+}
 
 const listOf = (value: Value | undefined): readonly Value[] =>
   Array.isArray(value) ? (value as readonly Value[]) : [];
@@ -80,8 +106,8 @@ export function storedConflicts(
     .flatMap(key => {
       const [type, page, start, end, held, stored] = listOf(entries.get(key));
       const documentId = idOf(page) as DocumentId | undefined;
-      const anchor = nodeOf(start);
-      const last = nodeOf(end);
+      const anchor = parseOpId(start);
+      const last = parseOpId(end);
       const isSplice = type === spliceType;
       if ((type !== conflictType && !isSplice) || !documentId || !anchor || !last || typeof held !== 'string')
         return [];
@@ -136,7 +162,10 @@ function joined(session: ConflictSession, first: Conflict, entries: readonly Con
 export function openConflicts(session: ConflictSession, only?: DocumentId): Conflict[] {
   const places: [Conflict, ...Conflict[]][] = [];
   const entries = storedConflicts(session, only)
-    .filter(({ isSettled }) => !isSettled)
+    .filter(
+      ({ isSettled, documentId, key }) =>
+        !isSettled && !isOverwritten(session.pageOf(documentId).crdt(), key),
+    )
     .sort((a, b) => a.documentId.localeCompare(b.documentId) || a.from - b.from);
   for (const entry of entries) {
     const place = places.at(-1);

@@ -4,7 +4,7 @@
  */
 import { TreeFragment, type Input, type PartialParse } from '@lezer/common';
 import type { MarkdownConfig, MarkdownParser } from '@lezer/markdown';
-import { frontMatterEnd } from '../../../workspace/model/front-matter.ts';
+import { frontMatterEnd } from '../../model/front-matter.ts';
 
 /** Longer than any that a program writes. Only so much is looked through with each key. */
 const unitsMax = 64 * 1024;

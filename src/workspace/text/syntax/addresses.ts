@@ -3,7 +3,7 @@
  * address at a `?` behind the host, and knows no host with other letters than English ones.
  */
 import type { MarkdownConfig } from '@lezer/markdown';
-import { addressAt } from '../../../workspace/export/bare-address.ts';
+import { addressAt } from '../../export/bare-address.ts';
 
 /** What an address does not begin behind: it would be the middle of a word. */
 const inWord = /[\p{Script=Latin}\p{N}_]/u;

@@ -1,0 +1,73 @@
+/** A page in an empty profile, on one side of a line. */
+import { fileURLToPath } from 'node:url';
+import type { Browser, Page } from 'playwright';
+import { editorFinder } from '../browser.ts';
+import { Letter } from '../letter.ts';
+import type { Line, Side } from './line.ts';
+
+/** Times are since the navigation. */
+export interface Request {
+  readonly path: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly bytes: number;
+}
+
+/** pages/probe.js. Its times are times of day. */
+declare const probe: {
+  readonly arrival: Promise<{ beganMs: number; atMs: number; requests: Request[] }>;
+  text(): string;
+  type(word: string): number;
+  whenShown(word: string): Promise<number>;
+  expect(length: number, word: string): void;
+  setOnline(isOnline: boolean): void;
+};
+
+export class Device {
+  readonly page: Page;
+
+  private constructor(page: Page) {
+    this.page = page;
+  }
+
+  static async open(browser: Browser, line: Line, side: Side): Promise<Device> {
+    // The far side is not measured, and filling its offline copy would take the processor.
+    const serviceWorkers = side === 'far' ? 'block' : 'allow';
+    const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, serviceWorkers });
+    context.setDefaultTimeout(600_000);
+    await context.exposeFunction('udpPortFor', (port: number) =>
+      line.udpPortFor(port, side === 'near' ? 'far' : 'near'),
+    );
+    await context.addInitScript({ path: editorFinder });
+    await context.addInitScript({ path: fileURLToPath(new URL('pages/probe.js', import.meta.url)) });
+    return new Device(await context.newPage());
+  }
+
+  /** Follows the invitation from another site, and types `word` once the editor has `length` characters. */
+  async follow(url: string, length: number, word: string): typeof probe.arrival {
+    await this.page.addInitScript(args => probe.expect(...args), [length, word] as const);
+    const letter = await Letter.open();
+    await letter.follow(this.page, url).finally(() => letter.close());
+    return this.page.evaluate(() => probe.arrival);
+  }
+  text(): Promise<string> {
+    return this.page.evaluate(() => probe.text());
+  }
+  type(word: string): Promise<number> {
+    return this.page.evaluate(text => probe.type(text), word);
+  }
+  whenShown(word: string): Promise<number> {
+    return this.page.evaluate(text => probe.whenShown(text), word);
+  }
+  setOnline(isOnline: boolean): Promise<void> {
+    return this.page.evaluate(value => probe.setOnline(value), isOnline);
+  }
+  /** Resolves once the expression is true in the page. */
+  async until(expression: string, withinMs = 60_000): Promise<void> {
+    const giveUpMs = Date.now() + withinMs;
+    while (!(await this.page.evaluate<boolean>(expression))) {
+      if (Date.now() > giveUpMs) throw new Error(`not within ${withinMs / 1000} s: ${expression}`);
+      await this.page.waitForTimeout(100);
+    }
+  }
+}

@@ -1,0 +1,111 @@
+/** What is measured of the person behind the line. Each measure checks that both sides read the same text. */
+import process from 'node:process';
+import { setTimeout as wait } from 'node:timers/promises';
+import type { Browser } from 'playwright';
+import { Device, type Request } from './device.ts';
+import type { Room } from './rooms.ts';
+
+/** Times are since the navigation. */
+interface Arrival {
+  readonly textMs: number;
+  /** Until the member saw what the guest typed at `textMs`. */
+  readonly editMs: number;
+  /** Those of the page that were answered by `textMs`. */
+  readonly requests: readonly Request[];
+}
+
+/** Long enough for the member to give up the link. */
+const sleepMs = 12_000;
+const handoverMs = 1000;
+
+let words = 0;
+const newWord = (): string => `w${++words} `;
+
+export class Guest {
+  readonly device: Device;
+  readonly arrival: Arrival;
+  readonly #room: Room;
+  readonly #browser: Browser;
+
+  private constructor(browser: Browser, room: Room, device: Device, arrival: Arrival) {
+    this.#browser = browser;
+    this.#room = room;
+    this.device = device;
+    this.arrival = arrival;
+  }
+
+  /** `browser` must have no other page, since `sleep` stops them all. */
+  static async join(browser: Browser, room: Room): Promise<Guest> {
+    const { line, member, invitation } = room;
+    const device = await Device.open(browser, line, 'near');
+    const { length } = await member.text();
+    const word = newWord();
+    const [seenMs, { beganMs, atMs, requests }] = await Promise.all([
+      member.whenShown(word),
+      device.follow(invitation, length, word),
+    ]);
+    const guest = new Guest(browser, room, device, {
+      textMs: atMs - beganMs,
+      editMs: seenMs - beganMs,
+      requests,
+    });
+    await guest.#check();
+    return guest;
+  }
+
+  /** A key of the member's: how long it takes to the guest's editor. */
+  async keyMs(): Promise<number> {
+    const word = newWord();
+    const [seenMs, typedMs] = await Promise.all([this.device.whenShown(word), this.#room.member.type(word)]);
+    return seenMs - typedMs;
+  }
+
+  /** From Wi-Fi to mobile: another address, with `offline` and `online`. Returns how soon edits flow again. */
+  async changeNetwork(): Promise<number> {
+    const { line } = this.#room;
+    line.disconnect();
+    await this.device.setOnline(false);
+    await wait(handoverMs);
+    line.reconnect();
+    const backMs = Date.now();
+    await this.device.setOnline(true);
+    return (await this.#exchangeWords()) - backMs;
+  }
+
+  /** The page's process stops, and wakes at another address without any event. */
+  async sleep(): Promise<number> {
+    const { line } = this.#room;
+    const session = await this.#browser.newBrowserCDPSession();
+    const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+    const renderers = processInfo.filter(({ type }) => type === 'renderer');
+    line.disconnect();
+    for (const { id } of renderers) process.kill(id, 'SIGSTOP');
+    await wait(sleepMs);
+    line.reconnect();
+    const backMs = Date.now();
+    for (const { id } of renderers) process.kill(id, 'SIGCONT');
+    return (await this.#exchangeWords()) - backMs;
+  }
+
+  async leave(): Promise<void> {
+    await this.#check();
+    await this.device.page.close();
+    await this.device.page.context().close();
+  }
+
+  /** Both type. Returns the time of day at which each had the other's word. */
+  async #exchangeWords(): Promise<number> {
+    const pass = async (from: Device, to: Device): Promise<number> => {
+      const word = newWord();
+      await from.type(word);
+      return to.whenShown(word);
+    };
+    const { member } = this.#room;
+    return Math.max(...(await Promise.all([pass(member, this.device), pass(this.device, member)])));
+  }
+
+  async #check(): Promise<void> {
+    if ((await this.device.text()) !== (await this.#room.member.text()))
+      throw new Error('the guest reads another text');
+  }
+}

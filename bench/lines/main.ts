@@ -1,0 +1,179 @@
+/**
+ * `npm run bench -- lines`: what a person waits for on a line of 100 ms and 4 Mbit/s, with default
+ * settings and empty caches, beside y-webrtc. See bench/README.md.
+ */
+import { join, resolve } from 'node:path';
+import process from 'node:process';
+import { setTimeout as wait } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import type { Browser } from 'playwright';
+import { errorMessage } from '../../src/base/errors.ts';
+import { keysOf } from '../age/history.ts';
+import { launchBrowser } from '../browser.ts';
+import { buildApp } from '../bundle.ts';
+import {
+  conclude,
+  limitOf,
+  quantile,
+  ROOT,
+  Samples,
+  targetOf,
+  warnWhenBusy,
+  wholeOption,
+} from '../report.ts';
+import { readTrace } from '../text/traces.ts';
+import { Guest } from './guest.ts';
+import { peerloomRoom, yWebrtcRoom, type Setting } from './rooms.ts';
+
+const conformance = process.env.PEERLOOM_CONFORMANCE ?? join(ROOT, '..', 'shared', 'conformance');
+const { values } = parseArgs({
+  options: {
+    json: { type: 'boolean', default: false },
+    requests: { type: 'boolean', default: false },
+    trace: { type: 'string', default: join(conformance, 'traces', 'automerge-paper.json.gz') },
+    runs: { type: 'string', default: '5' },
+    keys: { type: 'string', default: '5000' },
+    history: { type: 'string', default: '40000' },
+    only: { type: 'string', default: 'join,network,signatures' },
+    checkout: { type: 'string' },
+  },
+});
+
+const samples = new Samples();
+const say = (line: string): void => void process.stderr.write(`${line}\n`);
+const keysFor = (option: 'keys' | 'history') =>
+  keysOf(readTrace(values.trace), wholeOption(option, values[option], 1024));
+
+async function measureJoining(setting: Setting, guests: Browser, runs: number): Promise<void> {
+  const keys = keysFor('keys');
+  const [theirs, usual, bare] = await Promise.all([
+    yWebrtcRoom(setting, keys),
+    peerloomRoom(setting, keys, { hasMailbox: true }),
+    peerloomRoom(setting, keys, { hasMailbox: false }),
+  ]);
+  const cases = [
+    { subject: 'invitation', library: 'y-webrtc', room: theirs },
+    { subject: 'invitation', library: 'peerloom', room: usual },
+    { subject: 'invitation, no mailbox', library: 'peerloom', room: bare },
+    { subject: 'invitation, no UDP', library: 'peerloom', room: usual, blocksUdp: true },
+  ];
+  // Run 0 warms up the servers, which compress each file once, and the members.
+  for (let run = 0; run <= runs; run++)
+    for (const { room, blocksUdp = false, ...row } of cases) {
+      room.line.blocksUdp = blocksUdp;
+      const guest = await Guest.join(guests, room);
+      await guest.leave();
+      // Otherwise the next guest would be timed on the last one's word, which only a link could bring.
+      if (room === usual) await room.member.page.evaluate('peerloom.session.mailbox.sync()');
+      if (run === 0) continue;
+      const { textMs, editMs, requests } = guest.arrival;
+      samples.add({ ...row, measure: 'text', unit: 'ms' }, textMs);
+      samples.add({ ...row, measure: 'first edit arrives', unit: 'ms' }, editMs);
+      samples.add({ ...row, measure: 'requests', unit: 'count' }, requests.length);
+      say(
+        `${run}/${runs} ${row.subject}, ${row.library}: text ${textMs.toFixed(0)}, edit ${editMs.toFixed(0)}`,
+      );
+      if (values.requests)
+        for (const { fromMs, toMs, path, bytes } of requests)
+          say(`  ${fromMs}-${toMs} ms ${path} ${bytes} B`);
+    }
+}
+
+/** Without a mailbox, which could carry the edits while there is no link. */
+async function measureNetwork(setting: Setting, guests: Browser, runs: number): Promise<void> {
+  const guest = await Guest.join(guests, await peerloomRoom(setting, keysFor('keys'), { hasMailbox: false }));
+  // By then the app has loaded the rest of itself.
+  await wait(8000);
+  const row = { measure: 'edits flow', library: 'peerloom', unit: 'ms' } as const;
+  for (let run = 1; run <= runs; run++) {
+    samples.add({ ...row, subject: 'Wi-Fi to mobile' }, await guest.changeNetwork());
+    await wait(1000);
+    samples.add({ ...row, subject: 'waking' }, await guest.sleep());
+    await wait(1000);
+    say(`${run}/${runs} changes of network`);
+  }
+  await guest.leave();
+}
+
+/** A guest gets a history's inner signatures after the history itself (PACK5). Keys share the line with them. */
+async function measureSignatures(setting: Setting, guests: Browser): Promise<void> {
+  const room = await peerloomRoom(setting, keysFor('history'), { hasMailbox: false });
+  const guest = await Guest.join(guests, room);
+  const history = 'peerloom.session.replica.history';
+  const lacksSignatures = `${history}.log.directory.unsigned.size > 0`;
+  await guest.device.until(`${history}.promised === undefined && ${lacksSignatures}`, 300_000);
+  const typeWhile = async (subject: string, goesOn: (keys: number) => boolean | Promise<boolean>) => {
+    const delaysMs: number[] = [];
+    const bytesBefore = room.line.downloadedBytes;
+    while (await goesOn(delaysMs.length)) {
+      if (delaysMs.length > 3000) throw new Error('the signatures do not arrive');
+      delaysMs.push(await guest.keyMs());
+      await wait(100 + 200 * Math.random());
+    }
+    const row = { subject, library: 'peerloom' };
+    samples.add({ ...row, measure: 'key, median', unit: 'ms' }, quantile(delaysMs, 0.5));
+    samples.add({ ...row, measure: 'key, p95', unit: 'ms' }, quantile(delaysMs, 0.95));
+    samples.add({ ...row, measure: 'downloaded', unit: 'bytes' }, room.line.downloadedBytes - bytesBefore);
+  };
+  await typeWhile('signatures arrive', () => guest.device.page.evaluate<boolean>(lacksSignatures));
+  await typeWhile('signatures are there', keys => keys < 40);
+  await guest.leave();
+}
+
+function targets() {
+  const ours = (subject: string, measure: string) => samples.row(subject, measure, 'peerloom');
+  const theirs = (measure: string) => samples.row('invitation', measure, 'y-webrtc');
+  const edit = 'first edit arrives';
+  return [
+    targetOf('text ÷ y-webrtc', ours('invitation', 'text'), theirs('text'), 0.9),
+    limitOf(ours('invitation', 'requests'), 20),
+    targetOf('first edit ÷ y-webrtc', ours('invitation', edit), theirs(edit), 1.2),
+    targetOf(
+      'first edit without UDP ÷ with',
+      ours('invitation, no UDP', edit),
+      ours('invitation', edit),
+      1.5,
+    ),
+    limitOf(ours('Wi-Fi to mobile', 'edits flow'), 4000),
+    limitOf(ours('waking', 'edits flow'), 4000),
+  ].filter(target => target !== undefined);
+}
+
+const parts = new Map([
+  ['join', measureJoining],
+  ['network', measureNetwork],
+  ['signatures', measureSignatures],
+]);
+
+async function main(): Promise<void> {
+  const runs = wholeOption('runs', values.runs);
+  const chosen = values.only.split(',').map(name => {
+    const part = parts.get(name);
+    if (part === undefined)
+      throw new Error(`--only takes some of ${[...parts.keys()].join(', ')}; got "${name}".`);
+    return part;
+  });
+  warnWhenBusy();
+  if (values.checkout === undefined) await buildApp();
+  const checkout = resolve(values.checkout ?? ROOT);
+  const speed = { roundTripMs: 100, bitsPerSecond: 4e6 };
+  for (const measure of chosen) {
+    // With mDNS names, each candidate would be announced on the machine's real network.
+    const launch = () => launchBrowser(['WebRtcHideLocalIpsWithMdns']);
+    const [browser, guests] = await Promise.all([launch(), launch()]);
+    const closers: (() => unknown)[] = [() => browser.close(), () => guests.close()];
+    try {
+      await measure({ browser, speed, checkout, atEnd: close => closers.push(close) }, guests, runs);
+    } finally {
+      for (const close of closers.toReversed()) await close();
+    }
+  }
+  conclude({ suite: 'lines', rows: samples.rows(), targets: targets() }, values.json);
+}
+
+try {
+  await main();
+} catch (error) {
+  say(errorMessage(error));
+  process.exitCode = 1;
+}

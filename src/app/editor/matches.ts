@@ -1,0 +1,76 @@
+/** Finds and replaces in the text that a page shows. */
+import { SearchCursor } from '@codemirror/search';
+import type { ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
+import type { Stretch } from '../../space/codemirror/composition.ts';
+import type { Piece } from '../../workspace/text/positions.ts';
+import { literalText } from '../../workspace/text/stored-text.ts';
+import { nodeAround } from './markup/complete-edit.ts';
+import { beginsLine } from './markup/layout.ts';
+import { runsOf } from './markup/roles.ts';
+import { shownIn } from './shown.ts';
+
+export interface Query {
+  readonly text: string;
+  readonly matchesCase: boolean;
+}
+
+export interface Match extends Stretch {
+  readonly pieces: readonly Piece[];
+  /** False if it ends inside a character, as "cafe" does in "café". */
+  readonly isWhole: boolean;
+}
+
+/** In the shown order. */
+export function matchesIn(state: EditorState, { text, matchesCase }: Query, countMax = Infinity): Match[] {
+  if (text === '') return [];
+  const shown = shownIn(state);
+  const cursor = new SearchCursor(
+    state.toText(shown.text),
+    text,
+    0,
+    undefined,
+    matchesCase ? undefined : one => one.toLowerCase(),
+  );
+  const matches: Match[] = [];
+  while (!cursor.next().done) {
+    const found = cursor.value;
+    const pieces = shown.piecesIn(found.from, found.to);
+    // The number of an item is no match by itself.
+    if (pieces.every(({ kind, from, to }) => kind === 'drawn' && from < to)) continue;
+    if (matches.push({ ...shown.toStored(found.from, found.to), pieces, isWhole: found.precise }) > countMax)
+      break;
+  }
+  return matches;
+}
+
+export const isReplaceable = ({ pieces, isWhole }: Match): boolean =>
+  isWhole && pieces.every(({ kind }) => kind !== 'drawn');
+
+/** The new text takes the style of the match's first character. Syntax between its pieces stays. */
+function changesOf(state: EditorState, { pieces }: Match, text: string): ChangeSpec {
+  return pieces.map(({ from, to, kind }, n) => {
+    if (n > 0) return { from, to };
+    if (kind === 'words') return { from, to, insert: literalText(text, beginsLine(state.doc, from)) };
+    return { from, to, insert: nodeAround(state, from, /^Table$/) ? text.replaceAll('|', '\\|') : text };
+  });
+}
+
+/** Markup is kept whole in stretches of about this length, since that work is limited for each edit. */
+const stretchUnits = 20_000;
+
+/** One edit, so that one undo takes it back. */
+export function replacing(start: EditorState, matches: readonly Match[], text: string): TransactionSpec {
+  const userEvent = 'input.replace';
+  const lastFirst = matches.filter(isReplaceable).sort((a, b) => b.from - a.from);
+  // An update takes over the tree that the search has completed.
+  const { state: parsed } = start.update();
+  let state = parsed;
+  let changes = state.changes();
+  for (const some of runsOf(lastFirst, (_, next, [first = next]) => first.to - next.from < stretchUnits)) {
+    const edit = parsed.changes(some.toReversed().map(match => changesOf(parsed, match, text)));
+    const step = state.update({ changes: edit.map(changes), userEvent });
+    changes = changes.compose(step.changes);
+    state = step.state;
+  }
+  return { changes, userEvent, filter: false };
+}

@@ -1,0 +1,52 @@
+/** The shown text of an editor's page. */
+import { ensureSyntaxTree } from '@codemirror/language';
+import { Facet, type EditorState, type Transaction } from '@codemirror/state';
+import { Tree } from '@lezer/common';
+import type { Stretch } from '../../space/codemirror/composition.ts';
+import type { ShownText } from '../../workspace/text/positions.ts';
+import { shownText } from '../../workspace/text/shown-text.ts';
+import { ordersField } from './preview/tables.ts';
+
+/** A competing value that the editor draws. */
+export interface DrawnVersions extends Stretch {
+  readonly keys: readonly string[];
+  /** What is drawn behind the stored version. */
+  readonly markdown: string;
+}
+
+export const drawnVersions = Facet.define<readonly DrawnVersions[], readonly DrawnVersions[]>({
+  combine: all => all.flat(),
+});
+
+/** Those that are drawn in the range, or directly behind it. */
+export const versionsIn = (state: EditorState, { from, to }: Stretch): DrawnVersions[] =>
+  state.facet(drawnVersions).filter(one => from < one.to && one.to <= to);
+
+export function shownIn(state: EditorState, within: Stretch = { from: 0, to: state.doc.length }): ShownText {
+  return shownText(state.doc.toString(), {
+    // Without a language the editor shows its source.
+    tree: ensureSyntaxTree(state, state.doc.length, Infinity) ?? Tree.empty,
+    within,
+    hasMarkers: true,
+    orders: state.field(ordersField, false) ?? [],
+    versions: versionsIn(state, within).map(({ to, markdown }) => ({ at: to, markdown })),
+  }).within(within);
+}
+
+/** The keys of the drawn values of which the edit deletes something. Formatting deletes only syntax. */
+export function overwrittenBy({ startState, changes }: Transaction): string[] {
+  const keys: string[] = [];
+  for (const value of startState.facet(drawnVersions))
+    changes.iterChangedRanges((from, to) => {
+      const deleted = { from: Math.max(from, value.from), to: Math.min(to, value.to) };
+      const isOverwritten =
+        value.from === value.to
+          ? from < value.from && value.to <= to
+          : deleted.from < deleted.to &&
+            shownIn(startState, deleted).pieces.some(
+              ({ kind, text }) => kind !== 'drawn' && text.trim() !== '',
+            );
+      if (isOverwritten) keys.push(...value.keys);
+    });
+  return keys;
+}

@@ -1,0 +1,69 @@
+/** What a page puts on the clipboard: the shown text for everyone, and its Markdown for our own paste. */
+import type { EditorState } from '@codemirror/state';
+import type { Stretch } from '../../../space/codemirror/composition.ts';
+import { ordered } from '../../../space/tables/order.ts';
+import { literalText } from '../../../workspace/text/stored-text.ts';
+import { isVerbatim, regionAround } from '../markup/complete-edit.ts';
+import { stylesOf } from '../markup/delimiters.ts';
+import { isTooLarge } from '../markup/filter.ts';
+import { readRoles } from '../markup/read.ts';
+import { restoreMarkup } from '../markup/restore.ts';
+import { textOf, unitsOf } from '../markup/roles.ts';
+import { ordersField } from '../preview/tables.ts';
+import { shownIn, versionsIn } from '../shown.ts';
+
+export const markdownType = 'text/x-peerloom-markdown';
+/** On the copied HTML, since phones and other browsers drop unknown types. */
+export const markdownAttribute = 'data-peerloom-markdown';
+
+/** Undefined if it was not copied from a page. */
+export function ownMarkdown(data: DataTransfer): string | undefined {
+  const html = data.getData('text/html');
+  if (data.types.includes(markdownType)) return data.getData(markdownType);
+  // Versions up to 1.1 copy the Markdown as the plain text.
+  if (html.includes(' data-peerloom=')) return data.getData('text/plain');
+  const encoded = new RegExp(` ${markdownAttribute}="([^"]*)"`).exec(html)?.[1];
+  return new URLSearchParams(encoded).get('text') ?? undefined;
+}
+
+export const encodeMarkdown = (text: string): string => new URLSearchParams({ text }).toString();
+
+/** The range with both halves of each pair that it lies in, or has a part of. */
+function wholeMarkup(state: EditorState, range: Stretch): string {
+  const region = regionAround(state, range);
+  const all = unitsOf(state.sliceDoc(region.from, region.to));
+  const roles = readRoles(all);
+  const styles = stylesOf(all, roles, () => true);
+  const units = all.slice(range.from - region.from, range.to - region.from);
+  const restyled = new Map(units.map(unit => [unit, styles.get(unit) ?? {}]));
+  return textOf(restoreMarkup({ units, deleted: new Set(), roles, survives: () => true, restyled }));
+}
+
+/** Markdown that shows by itself what the range shows in its page. */
+export function markdownIn(page: EditorState, { from, to }: Stretch): string {
+  const changes = page.changes(
+    versionsIn(page, { from, to }).map(one => ({ from: one.to, insert: one.markdown })),
+  );
+  const { state } = page.update({ changes, filter: false });
+  const range = { from, to: changes.mapPos(to, 1) };
+  const stored = state.sliceDoc(from, range.to);
+  if (isVerbatim(state, range)) return literalText(stored);
+  const isWhole = stored.length === state.doc.length || isTooLarge(state, range);
+  const markdown = isWhole ? stored : wholeMarkup(state, range);
+  const firstLine = state.doc.lineAt(from).number;
+  const lines = state.toText(markdown);
+  // Completing the markup moves characters within their lines.
+  const orders = (state.field(ordersField, false) ?? [])
+    .filter(order => from <= order.from && order.from < range.to)
+    .map(order => ({
+      ...order,
+      from: lines.line(Math.min(lines.lines, state.doc.lineAt(order.from).number - firstLine + 1)).from,
+    }));
+  return ordered(markdown, orders);
+}
+
+export function writeCopy(data: DataTransfer, state: EditorState, range: Stretch): void {
+  data.clearData();
+  data.setData('text/plain', shownIn(state, range).text);
+  data.setData(markdownType, markdownIn(state, range));
+}

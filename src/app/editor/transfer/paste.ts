@@ -1,0 +1,64 @@
+/** How text from the clipboard goes into a page. */
+import type { EditorState, TransactionSpec } from '@codemirror/state';
+import { asTyped, literalText } from '../../../workspace/text/stored-text.ts';
+import { cleanText } from '../../documents/markdown-files.ts';
+import { isVerbatim } from '../markup/complete-edit.ts';
+import { beginsLine, prefixOf } from '../markup/layout.ts';
+import { nextNumber } from '../markup/typed-text.ts';
+import { ownMarkdown } from './copy.ts';
+import { fitted, fittedInTable, hasBlockAtEdge } from './fitted.ts';
+import { isInCode, isWithin } from './surroundings.ts';
+
+/** The last key asked for plain text. Not every browser takes the formatting away then. */
+let isPlainKey = false;
+
+/** Any event but that key ends it. */
+export function notePasteKey(event: Event): void {
+  isPlainKey =
+    event instanceof KeyboardEvent &&
+    event.shiftKey &&
+    (event.ctrlKey || event.metaKey) &&
+    event.key.toLowerCase() === 'v';
+}
+
+export const isPlainAsked = (): boolean => isPlainKey;
+
+/** Text without a known source is Markdown, with typing's exceptions. */
+export function typedMarkdown({ doc, selection }: EditorState, text: string): string {
+  const line = doc.lineAt(selection.main.from);
+  // Behind a bullet no number begins a list.
+  const number =
+    /[-*+]/.test(prefixOf(line.text)) && selection.main.from > line.from ? NaN : nextNumber(doc, line, '');
+  return asTyped(text, number);
+}
+
+/** What to insert at the selection. Text that comes with HTML was shown as it is, as by a word processor. */
+export function markdownOfPaste(state: EditorState, data: DataTransfer): string {
+  const text = cleanText(data.getData('text/plain') || data.getData('text/uri-list'));
+  const own = isPlainKey ? undefined : ownMarkdown(data);
+  if (isInCode(state) && (!text.includes('\n') || isVerbatim(state, state.selection.main))) return text;
+  if (own !== undefined) return cleanText(own);
+  return isPlainKey || data.types.includes('text/html')
+    ? literalText(text, text.includes('\n') || beginsLine(state.doc, state.selection.main.from))
+    : typedMarkdown(state, text);
+}
+
+export function pasting(state: EditorState, data: DataTransfer): TransactionSpec {
+  const markdown = markdownOfPaste(state, data);
+  if (markdown === '') return {};
+  const { main } = state.selection;
+  const how = { userEvent: 'input.paste', scrollIntoView: true };
+  const neighbours =
+    state.sliceDoc(Math.max(0, main.from - 2), main.from) + state.sliceDoc(main.to, main.to + 2);
+  // A heading, a list or a table cannot begin in the middle of a line.
+  if (
+    (ownMarkdown(data) === undefined && !markdown.includes('\n')) ||
+    /^\n*$/.test(neighbours) ||
+    isVerbatim(state, main) ||
+    (isInCode(state) && !markdown.includes('\n')) ||
+    !hasBlockAtEdge(markdown, main.from === state.doc.lineAt(main.from).from)
+  )
+    return { ...state.replaceSelection(markdown), ...how };
+  const { changes, end } = (isWithin(state, ['Table']) ? fittedInTable : fitted)(state, main, markdown);
+  return { changes, selection: { anchor: end }, ...how };
+}

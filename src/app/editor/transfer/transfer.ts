@@ -1,0 +1,177 @@
+/**
+ * Copying, pasting, dragging and moving text. CodeMirror's own handlers would carry the source. src/app/clipboard
+ * comes before these, for pictures and other programs' formatting.
+ */
+import { Prec, type Extension } from '@codemirror/state';
+import { EditorView, ViewPlugin, keymap, type Command } from '@codemirror/view';
+import { isApple } from '../../../ui/keys.ts';
+import { wordsFrom } from '../block-marks.ts';
+import { isVerbatim } from '../markup/complete-edit.ts';
+import { isEmptyLine } from '../markup/layout.ts';
+import { cellAt } from '../preview/tables.ts';
+import { markdownIn, ownMarkdown, writeCopy } from './copy.ts';
+import { markdownOfPaste, notePasteKey, pasting, typedMarkdown } from './paste.ts';
+import { isInCode } from './surroundings.ts';
+
+/** Without a selection the line is copied, and is pasted as a line again. */
+let copiedLine: string | undefined;
+
+function copy({ clipboardData, type }: ClipboardEvent, view: EditorView): boolean {
+  if (clipboardData === null) return false;
+  const { state } = view;
+  const { main } = state.selection;
+  const { from, to } = main.empty ? state.doc.lineAt(main.head) : main;
+  writeCopy(clipboardData, state, { from, to });
+  copiedLine = main.empty ? ownMarkdown(clipboardData) : undefined;
+  if (type === 'cut' && !state.readOnly)
+    view.dispatch({
+      changes: { from, to: Math.min(state.doc.length, main.empty ? to + 1 : to) },
+      scrollIntoView: true,
+      userEvent: 'delete.cut',
+    });
+  return true;
+}
+
+function paste({ clipboardData }: ClipboardEvent, view: EditorView): boolean {
+  const { state } = view;
+  if (clipboardData === null || state.readOnly) return false;
+  const { head, empty } = state.selection.main;
+  if (empty && copiedLine !== undefined && ownMarkdown(clipboardData) === copiedLine) {
+    const markdown = markdownOfPaste(state, clipboardData);
+    view.dispatch({
+      changes: { from: state.doc.lineAt(head).from, insert: `${markdown}\n` },
+      selection: { anchor: head + markdown.length + 1 },
+      scrollIntoView: true,
+      userEvent: 'input.paste',
+    });
+  } else view.dispatch(pasting(state, clipboardData));
+  return true;
+}
+
+/** The editor whose selection is being dragged. */
+let dragSource: EditorView | undefined;
+
+/** Cuts and pastes in one edit. */
+function moveSelection(view: EditorView, data: DataTransfer, at: number): void {
+  const { from, to } = view.state.selection.main;
+  if (from <= at && at <= to) return;
+  const cut = view.state.update({
+    changes: { from, to },
+    selection: { anchor: at < from ? at : at - (to - from) },
+    userEvent: 'delete.cut',
+  });
+  const { changes, newSelection } = cut.state.update(pasting(cut.state, data));
+  view.dispatch({
+    changes: cut.changes.compose(changes),
+    selection: newSelection,
+    userEvent: 'move.drop',
+    filter: false,
+  });
+}
+
+function drop(event: DragEvent, view: EditorView): boolean {
+  const { dataTransfer: data, clientX: x, clientY: y } = event;
+  const { state } = view;
+  if (data === null || data.files.length > 0 || state.readOnly) return false;
+  const point = view.posAtCoords({ x, y }, false);
+  if (cellAt(state, point) !== undefined) return true;
+  const at = Math.max(point, wordsFrom(state, state.doc.lineAt(point)));
+  view.focus();
+  if (dragSource === view && !(isApple ? event.altKey : event.ctrlKey)) moveSelection(view, data, at);
+  else {
+    view.dispatch({ selection: { anchor: at } });
+    // Firefox ignores the data that a constructor is given.
+    const pasted = Object.defineProperty(
+      new Event('paste', { bubbles: true, cancelable: true }),
+      'clipboardData',
+      { value: data },
+    );
+    view.contentDOM.dispatchEvent(pasted);
+  }
+  return true;
+}
+
+/** These listen above the text, so they run after CodeMirror and also hear of a cell's field. */
+const listeners = ViewPlugin.define(view => {
+  const ended = new AbortController();
+  const { signal } = ended;
+  const dragged = ({ dataTransfer, target }: DragEvent): void => {
+    const { main } = view.state.selection;
+    if (
+      dataTransfer === null ||
+      main.empty ||
+      (target instanceof Element && target.matches('a, img, input, textarea'))
+    )
+      return;
+    dragSource = view;
+    writeCopy(dataTransfer, view.state, main);
+  };
+  view.dom.addEventListener('dragstart', dragged, { signal });
+  for (const type of ['dragend', 'drop'])
+    view.dom.addEventListener(type, () => (dragSource = undefined), { signal });
+  for (const type of ['keydown', 'pointerdown', 'paste'])
+    view.dom.addEventListener(type, notePasteKey, { signal, capture: type !== 'paste' });
+  return { destroy: () => ended.abort() };
+});
+
+/** CodeMirror's command writes the neighbour anew, which would lose what others do there meanwhile. */
+const moveLines =
+  (step: 1 | -1): Command =>
+  view => {
+    const { state } = view;
+    const { doc } = state;
+    const { main } = state.selection;
+    const { from } = doc.lineAt(main.from);
+    const { to } = doc.lineAt(Math.max(main.from, main.to - 1));
+    if (state.readOnly || (step < 0 ? from === 0 : to === doc.length)) return true;
+    const neighbour = doc.lineAt(step < 0 ? from - 1 : to + 1);
+    // Rewriting an empty line loses nothing.
+    if (isEmptyLine(neighbour)) return false;
+    const text = isVerbatim(state, main) ? state.sliceDoc(from, to) : markdownIn(state, { from, to });
+    const start = step < 0 ? neighbour.from : from + neighbour.length + 1;
+    const moved = (at: number): number => start + Math.min(at - from, text.length);
+    view.dispatch({
+      changes:
+        step < 0
+          ? [
+              { from: neighbour.from, insert: `${text}\n` },
+              { from: from - 1, to },
+            ]
+          : [
+              { from, to: to + 1 },
+              { from: neighbour.to, insert: `\n${text}` },
+            ],
+      selection: { anchor: moved(main.anchor), head: moved(main.head) },
+      scrollIntoView: true,
+      userEvent: 'move.line',
+    });
+    return true;
+  };
+
+/** A phone's keyboard pastes by typing several lines at once. */
+const keyboardPaste = EditorView.inputHandler.of((view, from, to, text) => {
+  if (!/\S\s*\n/.test(text) || view.compositionStarted || isInCode(view.state)) return false;
+  const insert = typedMarkdown(view.state, text);
+  if (insert !== text)
+    view.dispatch({
+      changes: { from, to, insert },
+      selection: { anchor: from + insert.length },
+      scrollIntoView: true,
+      userEvent: 'input.paste',
+    });
+  return insert !== text;
+});
+
+export const transfer: Extension = [
+  Prec.low(EditorView.domEventHandlers({ copy, cut: copy, paste, drop })),
+  listeners,
+  keyboardPaste,
+];
+
+/** After the keys that stop a line at code or a table, and before CodeMirror's. */
+export const lineMoves = Prec.high(
+  keymap.of([
+    { key: 'Alt-ArrowUp', run: moveLines(-1) },
+    { key: 'Alt-ArrowDown', run: moveLines(1) },
+  ]),
+);

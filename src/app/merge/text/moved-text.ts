@@ -1,0 +1,157 @@
+/**
+ * A move deletes a passage and writes it anew, so what others do in it meanwhile stays at the old place. This finds
+ * the copy by its text. A tick is repeated there. A correction becomes a competing version there, which needs no
+ * insertion, so any number of devices can do it at once.
+ */
+import { idAt } from '../../../crdt/text/id-range.ts';
+import type { Text } from '../../../crdt/text/text.ts';
+import { placeOfCharacter } from '../../../space/tables/labels.ts';
+import { isRow, prefixOf } from '../../editor/markup/layout.ts';
+import { runsOf, spanOf, type Roles } from '../../editor/markup/roles.ts';
+import type { Replacement } from './replacements.ts';
+import {
+  isBlank,
+  textOf,
+  after,
+  areConcurrent,
+  editsOf,
+  isIn,
+  isUndo,
+  roundsOf,
+  split,
+  viewOf,
+  type Edit,
+  type Char,
+  type Repair,
+} from './weave.ts';
+
+export interface EditedText {
+  readonly text: Text;
+  /** Also those outside the weave, since the copy may be anywhere. */
+  readonly edits: readonly Edit[];
+}
+
+interface Correction extends Replacement {
+  /** The characters at the old place, which no other repair should compare. */
+  readonly passage: readonly Char[];
+}
+
+interface Move {
+  readonly cut: Edit;
+  /** Part or all of one line. */
+  readonly old: readonly Char[];
+  readonly copy: readonly Char[];
+  /** `old` with what others have written in it. */
+  readonly passage: readonly Char[];
+}
+
+/** The latest insertion of the same text by whoever cut it. */
+function copyOf(old: readonly Char[], cut: Edit, { text, edits }: EditedText): Char[] | undefined {
+  const wanted = textOf(old);
+  const paste = edits
+    .filter(edit => edit.replicaId === cut.replicaId && edit.order >= cut.order && !isUndo(edit))
+    .flatMap(({ ops }) => ops)
+    .findLast(op => op.type === 'insert' && op.text.includes(wanted));
+  if (paste?.type !== 'insert') return undefined;
+  const start = paste.text.indexOf(wanted);
+  return old.map((char, n) => {
+    const id = idAt(paste.id, start + n);
+    return { id, text: char.text, at: 0, isShown: false, ...placeOfCharacter(text, id), deletedBy: [] };
+  });
+}
+
+function* movesIn(chars: readonly Char[], roles: Roles, page: EditedText): Generator<Move> {
+  const contested = new Set(roundsOf(editsOf(chars)).flat());
+  const cuts = new Set(chars.flatMap(({ text, deletedBy }) => (text.trim() === '' ? deletedBy : [])));
+  for (const cut of [...cuts].filter(edit => contested.has(edit))) {
+    const isSeen = (char: Char): boolean => isIn(edit => edit !== cut && after(cut)(edit), char);
+    const parts = split(chars, char => isSeen(char) && (char.text === '\n' || !char.deletedBy.includes(cut)));
+    for (const [n, { lead, chars: part }] of parts.entries()) {
+      const old = part.filter(isSeen);
+      const isLine = [lead, parts[n + 1]?.lead].every(
+        edge => !edge || edge.text === '\n' || roles.get(edge)?.type === 'prefix',
+      );
+      if (!/[\p{L}\p{N}]/u.test(textOf(old.filter(char => !roles.has(char)))) || isRow(textOf(old))) continue;
+      // What was written beside a part of a line belongs to the rest of that line.
+      const passage = isLine ? part : part.slice(part.findIndex(isSeen), part.findLastIndex(isSeen) + 1);
+      if (!editsOf(passage).some(edit => areConcurrent(edit, cut))) continue;
+      const copy = copyOf(old, cut, page);
+      if (copy !== undefined) yield { cut, old, copy, passage };
+    }
+  }
+}
+
+function followTick({ old, copy }: Move, line: readonly Char[], repair: Repair): void {
+  const boxIn = (chars: readonly Char[]): number => prefixOf(textOf(chars)).search(/.\] $/);
+  const box = copy[boxIn(old)];
+  const wanted = line[boxIn(line)];
+  if (!box?.isShown || !wanted?.isShown || box.text === wanted.text) return;
+  repair.delete([wanted]);
+  repair.ticks.set(box.at, wanted.text);
+}
+
+/** `line`: the passage as the author of `edit` left it. */
+function correctionOf(
+  { cut, old, copy, passage }: Move,
+  line: readonly Char[],
+  edit: Edit,
+  roles: Roles,
+): Correction[] {
+  const wordsOf = (chars: readonly Char[]): Char[][] =>
+    runsOf(
+      chars.filter(char => roles.get(char)?.type !== 'prefix'),
+      (a, b) => isBlank(a) === isBlank(b),
+    );
+  const was = wordsOf(old);
+  const is = wordsOf(line);
+  const plain = (words: readonly Char[][]): string =>
+    textOf(words.flat().filter(char => !spanOf(roles.get(char)))).trim();
+  if (plain(was) === plain(is) || plain(is) === '') return [];
+  // Each version keeps a word, so that it has a place.
+  for (const end of [0, -1])
+    while (
+      [was, is].every(words => plain(words.toSpliced(end, 1)) !== '') &&
+      plain([was.at(end) ?? []]) === plain([is.at(end) ?? []])
+    ) {
+      was.splice(end, 1);
+      is.splice(end, 1);
+    }
+  const letters = was
+    .flat()
+    .filter(char => !isBlank(char) && !spanOf(roles.get(char)))
+    .flatMap(char => copy[old.indexOf(char)] ?? []);
+  const [first] = letters;
+  const last = letters.at(-1);
+  const written = line.filter(char => !old.includes(char) && !roles.has(char));
+  // Otherwise this was done before, or someone has seen the merge and edited it.
+  if (!first?.isShown || !last?.isShown || !written.every(({ isShown }) => isShown)) return [];
+  const versions = [
+    { replicaId: cut.replicaId, text: plain(was) },
+    { replicaId: edit.replicaId, text: plain(is) },
+  ];
+  return [{ first, last, versions, kept: [], dropped: written, passage }];
+}
+
+export function followMoves(
+  chars: readonly Char[],
+  roles: Roles,
+  page: EditedText,
+  repair: Repair,
+): Correction[] {
+  return [...movesIn(chars, roles, page)].flatMap(move => {
+    const { cut, old, passage } = move;
+    const edits = editsOf(passage).filter(edit => areConcurrent(edit, cut));
+    const latest = edits.filter(edit => !edits.some(other => other !== edit && after(other)(edit)));
+    return latest.flatMap(edit => {
+      // New lines above or below it stay where they were written.
+      const lines = split(viewOf(passage, after(edit)), ({ text }) => text === '\n').filter(line =>
+        line.chars.some(char => old.includes(char)),
+      );
+      const [line] = lines;
+      const knewAll = old.every(({ insertedBy }) => insertedBy === undefined || after(edit)(insertedBy));
+      if (line === undefined || lines.length > 1 || !knewAll) return [];
+      followTick(move, line.chars, repair);
+      return correctionOf(move, line.chars, edit, roles);
+    });
+  });
+}

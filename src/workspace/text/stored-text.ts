@@ -1,0 +1,101 @@
+/** Turns a person's text into the Markdown that shows it. Keys, pastes and replacements share these rules. */
+import type { SyntaxNode } from '@lezer/common';
+import { escapeWords } from '../../space/pages/escape.ts';
+import { lineAt } from '../../space/tables/syntax.ts';
+import { addressAt } from '../export/bare-address.ts';
+import { safeHref } from '../export/safe-href.ts';
+import type { TextRange } from './positions.ts';
+import { markdownParser } from './syntax/parser.ts';
+
+/** A bare address shows as it is stored, so it gets no backslashes. */
+export function literalWords(text: string): string {
+  let written = '';
+  let from = 0;
+  for (const { index } of text.matchAll(/(?<![\p{L}\p{N}_])(?:https?:\/\/|www\.)/giu)) {
+    if (index < from) continue;
+    const address = addressAt(text, index);
+    written += escapeWords(text.slice(from, index)) + address;
+    from = index + address.length;
+  }
+  return written + escapeWords(text.slice(from));
+}
+
+/** Markdown that shows exactly `text`. */
+export function literalText(text: string, beginsLine = true): string {
+  return text
+    .split('\n')
+    .map(literalWords)
+    .map((line, n) =>
+      n === 0 && !beginsLine
+        ? line
+        : line
+            // Markdown would make it code.
+            .replace(/^(?: {4}| *\t)\s*(?=\S)/, indent =>
+              '\u00a0'.repeat(indent.replaceAll('\t', '    ').length),
+            )
+            .replace(/^ *(?:\d{1,9}(?=[.)](?:\s|$))|(?=>|(?:[-+]|#{1,6})(?:\s|$)|[-=+][-=+\s]*$))/, '$&\\'),
+    )
+    .join('\n');
+}
+
+/** These scripts put no space around emphasis. */
+const unspaced = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Hangul}\p{sc=Thai}]/u;
+
+/** As in `2*3*4` and `Spieler*innen`. */
+export const starsInWords = (text: string): TextRange[] =>
+  [...text.matchAll(/(?<=[\p{L}\p{M}\p{N})])\*+(?=[\p{L}\p{N}(])/gu)]
+    .map(({ index, 0: { length } }) => ({ from: index, to: index + length }))
+    .filter(({ from, to }) => !unspaced.test(text.slice(from - 1, to + 1)));
+
+/** `label`: with its brackets. */
+export const isReferredTo = (page: string, label: string): boolean =>
+  [`]${label}`, `${label}[]`].some(use => page.toLowerCase().includes(use.toLowerCase()));
+
+/** The full stops of items that would be drawn with another number, or that begin a list with one. */
+function datesIn(list: SyntaxNode, text: string, first: number): number[] {
+  let next = first;
+  return list.getChildren('ListItem').flatMap(item => {
+    const { from, to } = item.getChild('ListMark') ?? item;
+    const isBehindBullet = /[^\s>]/.test(text.slice(lineAt(text, from).from, from));
+    if (isBehindBullet || text.slice(from, to - 1) !== String(next)) return to - 1;
+    next++;
+    return [];
+  });
+}
+
+/**
+ * Text from elsewhere, read as Markdown but for what typing leaves as text.
+ * `nextNumber`: the number with which its first line would continue a list.
+ */
+export function asTyped(text: string, nextNumber = 1): string {
+  const tree = markdownParser.parse(text);
+  const nodeAt = (at: number): SyntaxNode => tree.resolveInner(at, 1);
+  const isVerbatim = (at: number): boolean =>
+    /Code|URL|HTML|Comment|FrontMatter|LinkTitle/.test(nodeAt(at).name);
+  const escapes = new Set<number>();
+  for (const { from, to } of starsInWords(text)) {
+    const { name, parent } = nodeAt(from);
+    const closesBold =
+      to - from > 1 && name === 'EmphasisMark' && parent?.to === to && !escapes.has(parent.from);
+    if (!closesBold && !isVerbatim(from)) for (let at = from; at < to; at++) escapes.add(at);
+  }
+  // Paths of Windows.
+  for (const path of text.matchAll(/(?<![^\s("])(?:\\\\[\p{L}\p{N}.-]+|[A-Z]:)\\(?!\\)\S*/gu))
+    for (const { index } of isVerbatim(path.index) ? [] : path[0].matchAll(/\\/g))
+      escapes.add(path.index + index);
+  tree.iterate({
+    enter({ name, node, from, to }) {
+      const written = text.slice(from, to);
+      if (name === 'OrderedList')
+        for (const at of datesIn(node, text, from === 0 ? nextNumber : 1)) escapes.add(at);
+      if (name === 'HeaderMark' && written === '--') escapes.add(from);
+      if (name !== 'LinkReference') return;
+      const [, label = '', address = ''] = /^([^]*?\]):\s*<?([^\s>]*)/.exec(written) ?? [];
+      const isUsed =
+        isReferredTo(text, label) || (safeHref(address) !== undefined && text.indexOf(label) < from);
+      if (!isUsed) escapes.add(from);
+    },
+  });
+  const cuts = [0, ...[...escapes].sort((a, b) => a - b)];
+  return cuts.map((at, n) => text.slice(at, cuts[n + 1])).join('\\');
+}

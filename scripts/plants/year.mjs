@@ -27,7 +27,7 @@ export const yearPlants = [
   assertionIn('person', 0, 'space/recovery/person-sync', 'async #applyIfChanged(): Promise<void> {'),
   assertionIn('erasure', 13, 'space/erasure/move', 'const { log, merged, stamps } = conversion;'),
   assertionIn('history', 10, 'space/history/packer', 'async step(): Promise<boolean> {'),
-  assertionIn('group', 0, 'space/services/group', '#join(seat: Seat): void {'),
+  assertionIn('group', 0, 'space/services/group', '#join(seat: Seat, fence?: SeatFence): void {'),
   assertionIn('decisions', 0, 'space/services/decisions', 'tick(): void {'),
   assertionIn('bookings', 0, 'space/services/bookings', '#recordDeciders(): void {'),
   assertionIn('takeover', 0, 'space/services/takeover', '#replacesOriginal(): boolean {'),

@@ -1,5 +1,5 @@
 /** Opens the space that arrival.ts has begun with, and shows it, or the reason why it cannot. */
-import { MissingInBrowser } from '../storage/indexeddb/missing-in-browser.ts';
+import { MissingInBrowser, storageForKeys } from '../storage/indexeddb/missing-in-browser.ts';
 import { keptAside } from '../storage/indexeddb/spaces-aside.ts';
 import type { Arrival } from './runtime/arrival.ts';
 import { afterOpening, lineIsFree, load, whenLoaded } from './chunks.ts';
@@ -88,8 +88,8 @@ async function show(root: HTMLElement, arrival: Arrival): Promise<void> {
     return;
   }
   const { isGuest, blocked } = arrival;
-  void blocked.then(() => {
-    shell.showFailed(root, shell.updateBlocked());
+  void blocked.then(by => {
+    shell.showFailed(root, by === 'older-version' ? shell.updateBlocked() : shell.storageBusy());
   });
   const gathered = await arrival.space;
   const { spaceId } = gathered.spaceKeys;
@@ -124,6 +124,7 @@ function refusalOf(arrival: Exclude<Arrival, { type: 'opening' | 'insecure' }>):
 
 function failureOf(error: unknown, arrival: Arrival): shell.Failure {
   const link = 'link' in arrival ? arrival.link : location.href;
+  if (error instanceof MissingInBrowser && error.what === storageForKeys) return shell.keysRefused(link);
   if (error instanceof MissingInBrowser) return shell.unsupported([error.what], link);
   const isStorage = error instanceof OpenFailure || error instanceof DOMException;
   if (!isStorage) return shell.openingFailed(errorMessage(error));

@@ -79,9 +79,9 @@ export class FileNode {
     this.#planSoon();
     this.#context.ports.changed();
   }
-  /** From now on this tab places the device's copies. */
-  elect(): void {
-    this.#planner.isElected = true;
+  /** Whether this tab places the device's copies from now on. */
+  elect(isElected = true): void {
+    this.#planner.isElected = isElected;
     this.#planSoon();
   }
   /** Another tab has changed a record. */

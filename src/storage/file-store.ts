@@ -73,10 +73,10 @@ export interface FileStore<Content = unknown> {
   blob(id: FileId): Promise<Content>;
   freeBytes(): Promise<number>;
   /**
-   * `changed`: another tab has changed a record. `elected`: from now on this tab places the
-   * device's copies; at most one tab does at a time.
+   * `changed`: another tab has changed a record. `elected`: whether this tab places the device's
+   * copies. One tab does, except for a moment after a frozen one has thawed.
    */
-  watch(events: { changed(id: FileId): void; elected(): void }): void;
+  watch(events: { changed(id: FileId): void; elected(isElected: boolean): void }): void;
   close(): Promise<void>;
 }
 

@@ -121,6 +121,8 @@ export interface StoreTransaction {
   readonly droppedPacks?: readonly string[];
   /** What has been removed must also leave the files, where the store controls them (ERASE21). */
   readonly purges?: boolean;
+  /** In a store that tabs share, it fails as `closed` unless this is the store's token (AGREE36). */
+  readonly fencingToken?: number | undefined;
   readonly durability: 'strict' | 'relaxed';
 }
 

@@ -10,7 +10,7 @@ import type { Network } from '../../space/runtime/platform.ts';
 import { RenewableMesh } from '../../space/runtime/renewable-mesh.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
-import { claimSlot } from '../../space/tab/slot.ts';
+import { claimSlot, slotLockOf } from '../../space/runtime/tab-locks.ts';
 import { readSpace } from '../../space/tab/tab-platform.ts';
 import { until, within } from '../../space/until.ts';
 import { requestOf } from '../../space/web/mailbox-http.ts';
@@ -26,6 +26,8 @@ import { openUnseen } from './unseen-space.ts';
 import { HostClient } from '../../mailbox/host-client.ts';
 import { run } from '../../space/mailbox/ports.ts';
 import type { Jobs } from '../../space/runtime/jobs.ts';
+import { webLocks } from '../../space/tab/web-locks.ts';
+import { holderOf, inOneTab } from '../../space/runtime/frozen-tabs.ts';
 
 /** A visit that is still changing keys after this long gives up, and the next tries again. */
 const rekeyWithinMs = 10_000;
@@ -45,8 +47,7 @@ const noNetwork = (): Network => ({
 
 /** One tab of the device at a time. */
 export async function visitOtherSpaces(jobs: Jobs, isWanted: () => boolean): Promise<void> {
-  await navigator.locks.request('peerloom other spaces', { ifAvailable: true }, async lock => {
-    if (lock === null) return;
+  await inOneTab(webLocks, 'peerloom other spaces', async () => {
     const profiles = await ProfileStore.open();
     try {
       for (const space of await profiles.spaces())
@@ -59,16 +60,16 @@ export async function visitOtherSpaces(jobs: Jobs, isWanted: () => boolean): Pro
 
 async function visitIfDue(profiles: ProfileStore, record: SpaceRecord): Promise<void> {
   const { spaceId, openedMs } = record;
-  const { held = [] } = await navigator.locks.query();
-  if (held.some(({ name }) => name?.startsWith(`peerloom/${spaceId}/`))) return;
+  const holder = await holderOf(webLocks, slotLockOf(spaceId, 0));
+  if (holder === 'running' || holder === 'unfenced') return;
   const markOf = (ids: readonly string[]): string =>
     toHex(nobleCrypto.sha256(utf8(`${String(openedMs)} ${ids.toSorted().join()}`)));
   const [mark, ids] = [visitMarkOf(spaceId), await partIdsOf(record)];
   // Most spaces have no mailbox.
   if (mark === markOf(ids) || (mark === undefined && ids.length === 0)) return;
-  const slot = await claimSlot(spaceId);
+  const slot = await claimSlot(webLocks, spaceId);
   try {
-    if (slot?.number !== 0) return;
+    if (slot === undefined) return;
     const stored = await readSpace(spaceId, 'resume');
     // A copy that the browser has lost is for its person to see.
     if (isEmpty(stored)) return;

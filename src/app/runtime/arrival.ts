@@ -14,6 +14,7 @@ import { parseRoute, type Route } from '../session/route.ts';
 import { appRoot, pathInApp } from '../session/app-root.ts';
 import { gather, type Gathered } from './gather.ts';
 import { linkOf } from '../session/page-servers.ts';
+import type { TabInTheWay } from '../../space/services/first-seat.ts';
 
 export type Arrival =
   | { readonly type: 'insecure' }
@@ -37,7 +38,7 @@ export type Arrival =
       readonly link: string;
       readonly space: Promise<Gathered>;
       /** Resolves when another tab keeps the space's store from being opened. */
-      readonly blocked: Promise<void>;
+      readonly blocked: Promise<TabInTheWay>;
       /** Resolves when a guest's first requests to the server have been made. */
       readonly underWay: Promise<void>;
     };
@@ -71,8 +72,8 @@ function arrivalOf(route: Route | undefined, invitation: string | undefined): Ar
   if (program !== undefined && keptAside().length === 0)
     return { type: 'in-program', program, link, canStay: missing.length === 0 };
   if (missing.length > 0) return { type: 'unsupported', missing, link };
-  let block = (): void => undefined;
-  const blocked = new Promise<void>(resolve => (block = resolve));
+  let block: (by: TabInTheWay) => void = () => undefined;
+  const blocked = new Promise<TabInTheWay>(resolve => (block = resolve));
   let setOff = (): void => undefined;
   const underWay = new Promise<void>(resolve => (setOff = resolve));
   const space = gather({ invited, named, route, blocked: block, underWay: setOff });

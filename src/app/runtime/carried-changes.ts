@@ -6,7 +6,7 @@
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import { signEd25519 } from '../../net/webrtc/ed25519.ts';
 import { decodeUnsaved, signingOf, unsavedOf, type Unsaved } from '../../replica/disk/unsaved.ts';
-import { tryClaimSlot } from '../../space/tab/slot.ts';
+import { tryClaimSlot } from '../../space/runtime/tab-locks.ts';
 import type { StoredBatch, StoredSpace, StoreTransaction } from '../../storage/store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { appRoot } from '../session/app-root.ts';
@@ -14,6 +14,7 @@ import { carriedKeys, carriedPrefixOf, isDisconnected } from './disconnected.ts'
 import { OpenFailure, type Gathered } from './gather.ts';
 import type { LocalSession } from './local-session.ts';
 import { isInRange, rangesOf } from '../../sync/packs/key.ts';
+import { webLocks } from '../../space/tab/web-locks.ts';
 
 /** The store tries a new connection every two seconds. It gets one chance before the page reloads. */
 const reconnectWithinMs = 3000;
@@ -97,7 +98,7 @@ export async function storeCarried(gathered: Gathered, deviceKey: Uint8Array): P
   for (const key of carriedKeys(spaceId)) {
     const number = Number(key.slice(carriedPrefixOf(spaceId).length));
     // A tab that holds another slot sees to that slot's log itself.
-    const other = number === gathered.slot.number ? undefined : await tryClaimSlot(spaceId, number);
+    const other = number === gathered.slot.number ? undefined : await tryClaimSlot(webLocks, spaceId, number);
     if (number !== gathered.slot.number && other === undefined) continue;
     try {
       const batches = decodeCarried(localStorage.getItem(key), deviceKey);

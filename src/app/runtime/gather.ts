@@ -13,7 +13,7 @@ import { ProfileStore, type SpaceRecord } from '../../storage/indexeddb/profile-
 import { keptAside, removedKeyOf } from '../../storage/indexeddb/spaces-aside.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import { newSecret } from '../../space/new-secret.ts';
-import { claimSlot, type Slot } from '../../space/tab/slot.ts';
+import { claimSlot, type Slot } from '../../space/runtime/tab-locks.ts';
 import { load } from '../chunks.ts';
 import { isRouteOf, type Route } from '../session/route.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
@@ -29,6 +29,9 @@ import { Meeting } from './meeting.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { keptChoice } from '../../ui/kept-choice.ts';
 import { spaceKeysSoon } from './space-keys-soon.ts';
+import { webLocks } from '../../space/tab/web-locks.ts';
+import type { TabInTheWay } from '../../space/services/first-seat.ts';
+import { SeatStore } from '../../storage/indexeddb/seat-store.ts';
 
 /**
  * `not-here`: the address names a page in a space that this device does not have. `no-spaces`: the
@@ -77,8 +80,8 @@ export interface GatherOptions {
   /** The servers in its query. */
   readonly named: readonly string[];
   readonly route: Route | undefined;
-  /** Another tab keeps the store open in an older version, and opening has to wait for it. */
-  readonly blocked: () => void;
+  /** Opening has to wait for another tab. */
+  readonly blocked: (by: TabInTheWay) => void;
   /** A guest's first requests to the server have been made. */
   readonly underWay: () => void;
 }
@@ -112,14 +115,14 @@ async function gatherAll({ invited, named, route, blocked, underWay }: GatherOpt
   const opening = ProfileStore.open();
   // If this fails before the keys are here, the code below notices.
   opening.catch(() => undefined);
-  const known = invited ?? (await recordOf(route, await opening));
+  const known = invited ?? (await unlessStuck(recordOf(route, await opening), blocked));
   // A new device has no keys yet. They are made while its disk gives its first answers.
   const made = isGuest || known === undefined ? makeDeviceKeys() : undefined;
   made?.catch(() => undefined);
   const openDisk = (space: Pick<SpaceRecord, 'spaceId' | 'secret'>) => {
     const opened = { ...space, openedMs: Date.now(), ...(named.length > 0 ? { named } : {}) };
     const side = ownSide(opening, known === undefined ? { ...opened, founds: true } : opened, made);
-    return Promise.all([side, openStore(space.spaceId, blocked), openMeetings(space.spaceId)]);
+    return Promise.all([unlessStuck(side, blocked), openStore(space.spaceId, blocked), unlessStuck(openMeetings(space.spaceId), blocked)]);
   };
   // A space that the device knows is read while its keys are derived.
   const early = known && 'spaceId' in known ? openDisk({ spaceId: known.spaceId }) : undefined;
@@ -139,6 +142,14 @@ async function gatherAll({ invited, named, route, blocked, underWay }: GatherOpt
     meeting.close();
     throw error;
   }
+}
+
+/** A small transaction that takes this long waits for one of a frozen tab (AGREE39). */
+const stuckAfterMs = 8000;
+
+function unlessStuck<Value>(transaction: Promise<Value>, blocked: GatherOptions['blocked']): Promise<Value> {
+  const timer = setTimeout(() => blocked('frozen-transaction'), stuckAfterMs);
+  return transaction.finally(() => clearTimeout(timer));
 }
 
 function lookIntoMailbox({ storage }: SpaceKeys): EarlyMailbox | undefined {
@@ -216,11 +227,11 @@ async function profileOf(profiles: ProfileStore): Promise<Pick<OwnSide, 'profile
 
 async function openStore(
   spaceId: SpaceId,
-  blocked: () => void,
+  blocked: GatherOptions['blocked'],
 ): Promise<Pick<Gathered, 'slot' | 'store' | 'stored'>> {
-  const opening = IndexedDbStore.open(spaceId, { blocked });
+  const opening = IndexedDbStore.open(spaceId, { blocked: () => blocked('older-version') });
   opening.catch(() => undefined);
-  const slot = await claimSlot(spaceId);
+  const slot = await claimSlot(webLocks, spaceId);
   if (slot === undefined) {
     opening.then(
       store => store.close(),
@@ -232,6 +243,11 @@ async function openStore(
     slot.release();
     throw new OpenFailure('store', cause);
   });
+  // The whole read may take long for other reasons.
+  if (slot.number > 0) {
+    const seats = new SeatStore(spaceId);
+    await unlessStuck(seats.readToken(), blocked).finally(() => seats.close());
+  }
   return { slot, store, stored: await store.resume() };
 }
 

@@ -78,6 +78,9 @@ export class LocalGroup implements GroupSession {
     return () => this.#subscribers.delete(notify);
   }
 
+  get tabInTheWay(): GroupSession['tabInTheWay'] {
+    return this.#joined?.group.tabInTheWay;
+  }
   get isRestored(): boolean {
     return this.#joined?.takeover.isRestored === true;
   }

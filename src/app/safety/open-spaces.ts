@@ -9,7 +9,7 @@ import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { useFiles } from '../../space/services/files.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
 import { NamesService } from '../../space/services/names.ts';
-import { claimSlot } from '../../space/tab/slot.ts';
+import { claimSlot } from '../../space/runtime/tab-locks.ts';
 import { readSpace } from '../../space/tab/tab-platform.ts';
 import { until } from '../../space/until.ts';
 import { webNetwork } from '../../space/web/network.ts';
@@ -23,6 +23,7 @@ import { ownPerson } from '../people/own-person.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { documentHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { webLocks } from '../../space/tab/web-locks.ts';
 
 export interface OpenSpace {
   readonly runtime: SpaceRuntime;
@@ -104,7 +105,7 @@ export class OpenSpaces {
   async #open(spaceId: SpaceId): Promise<OpenSpace> {
     const profiles = await this.#profiles;
     const record = await profiles.space(spaceId);
-    const slot = record && (await claimSlot(spaceId));
+    const slot = record && (await claimSlot(webLocks, spaceId));
     if (record === undefined || slot === undefined)
       throw new Error('a space is open in too many tabs, or was removed');
     const runtime = await openUnseen(

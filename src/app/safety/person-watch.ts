@@ -15,6 +15,8 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { OpenSpaces, applyAndSend, applyRecord, spacesTaskLock } from './open-spaces.ts';
 import { words } from './words.ts';
 import { type Notice, noticeBeside } from './ws-code-offer.ts';
+import { inOneTab } from '../../space/runtime/frozen-tabs.ts';
+import { webLocks } from '../../space/tab/web-locks.ts';
 
 const checkMs = 2000;
 const fetchMs = 60_000;
@@ -75,8 +77,7 @@ async function applyEverywhere(
   const [choice] = record.choices;
   const mark = `${choice?.signature ?? ''} ${String(withheld.length)}`;
   if (choice === undefined || choice.signer === key || keptChoice(appliedKey) === mark) return;
-  await navigator.locks.request(spacesTaskLock, { ifAvailable: true }, async lock => {
-    if (lock === null) return;
+  await inOneTab(webLocks, spacesTaskLock, async () => {
     const done = new AbortController();
     const spaces = new OpenSpaces(session, runtime, done.signal);
     // One that fails is brought in step when it is next opened.

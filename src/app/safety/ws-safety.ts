@@ -34,6 +34,8 @@ import {
   coverageOf,
 } from './tasks.ts';
 import { words } from './words.ts';
+import { aborted } from '../../space/runtime/frozen-tabs.ts';
+import { webLocks } from '../../space/tab/web-locks.ts';
 import './ws-erase.ts';
 
 const styles = css`
@@ -141,11 +143,10 @@ export class WsSafety extends LitElement {
         this.lines = new Map(this.lines).set(spaceId, line);
     };
     try {
-      void navigator.locks.request(
-        spacesTaskLock,
-        { mode: 'shared' },
-        () => signal.aborted || new Promise(resolve => signal.addEventListener('abort', resolve)),
-      );
+      void webLocks.request(spacesTaskLock, { mode: 'shared', signal }).then(async lock => {
+        await aborted(signal);
+        lock?.release();
+      });
       const [person] = await Promise.all([ownPerson(runtime), session.loadMailbox?.()]);
       this.person = person;
       await task({

@@ -2,6 +2,7 @@
 import type { DeviceId } from '../../base/ids.ts';
 import type { Decisions } from '../../bookings/booking-sheet.ts';
 import type { GroupView, RecoveryRefusal } from '../../replica/group/view.ts';
+import type { TabInTheWay } from '../../space/services/first-seat.ts';
 
 /** Which devices belong to the same person. A change shows once the group has committed it. */
 export interface PersonSession {
@@ -29,6 +30,8 @@ export interface PersonSession {
  * reached, for as long as that takes.
  */
 export interface GroupSession extends Decisions {
+  /** Another tab of this browser has the device's vote, and cannot be made to give it up. */
+  readonly tabInTheWay?: TabInTheWay | undefined;
   view(): GroupView | undefined;
   /** Called when the view or a decision changed. */
   subscribe(notify: () => void): () => void;

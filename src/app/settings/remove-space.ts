@@ -52,7 +52,7 @@ export async function removeSpace(session: SpaceSession): Promise<string> {
   );
   if (!(await ask({ title: words.title, text, no: words.no, yes: 'Remove it' }))) return '';
   const { held = [] } = await navigator.locks.query();
-  const tabs = held.filter(({ name = '' }) => new RegExp(`^peerloom/${spaceId}/\\d+$`).test(name));
+  const tabs = held.filter(({ name = '' }) => name.startsWith(`peerloom/${spaceId}/`));
   if (new Set(tabs.map(({ clientId }) => clientId)).size > 1) return words.otherTabs;
   if (isLast) {
     await session.loadMailbox?.();

@@ -75,7 +75,15 @@ export function inProgram(program: string, link: string, stay: (() => void) | un
  * The browser lacks something without which nothing works. `missing`: its names, as people would
  * look them up.
  */
-export function unsupported(missing: readonly string[], link: string): Failure {
+export function unsupported(missing: readonly string[], link: string, device: Pick<Navigator, 'userAgent' | 'maxTouchPoints'> = navigator): Failure {
+  // An iPad calls itself a Mac.
+  const isIpad = /iPad|Macintosh/.test(device.userAgent) && device.maxTouchPoints > 1;
+  if (isIpad || device.userAgent.includes('iPhone'))
+    return {
+      title: `Update this ${isIpad ? 'iPad' : 'iPhone'} to use Peerloom`,
+      reason: `It needs ${isIpad ? 'iPadOS' : 'iOS'} 18.4 or newer, without Lockdown Mode: see Settings, General, Software Update. Another browser won’t help, since they all use Safari’s engine. (Missing here: ${missing.join(', ')}.)`,
+      ways: [{ copy: link }],
+    };
   return {
     title: 'Peerloom doesn’t run in this browser',
     reason: `It needs ${browsers}. Copy the link and open it there. (Missing here: ${missing.join(', ')}.)`,
@@ -99,6 +107,22 @@ export function updateBlocked(): Failure {
     title: 'An older version is still open',
     reason:
       'Another tab runs an older version of Peerloom. Close or reload that tab, and this one continues. Nothing is lost.',
+  };
+}
+
+/** This ends on its own too. */
+export function storageBusy(): Failure {
+  return {
+    title: 'Waiting for this browser’s storage',
+    reason: 'A Peerloom tab in the background may have been paused while saving. Switch to that tab once, or close it, and this one continues.',
+  };
+}
+
+export function keysRefused(link: string): Failure {
+  return {
+    title: 'This browser can’t store Peerloom’s keys',
+    reason: 'Peerloom signs your changes with a private key, and the browser refuses to save it. Leave private browsing, restart or update this device, or open the link on another one.',
+    ways: [reload(), { copy: link }],
   };
 }
 

@@ -42,6 +42,8 @@ import type {
 import { entryKey, notesKeyOf } from './vault-watch.ts';
 import { words } from './words.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { acquire, inOneTab } from '../../space/runtime/frozen-tabs.ts';
+import { thisTab } from '../../space/tab/this-tab.ts';
 
 const lookEveryMs = 2000;
 
@@ -186,7 +188,10 @@ class LocalVault implements VaultSession {
   bringUpToDate(): Promise<VaultOutcome<object>> {
     // A visit in the background may be waiting for a vault that is away.
     if (this.#fault !== undefined) this.#leave();
-    return navigator.locks.request(notesKeyOf(this.#session.spaceId), () => this.#visit());
+    const held = new AbortController();
+    return acquire(thisTab, notesKeyOf(this.#session.spaceId), held.signal)
+      .then(() => this.#visit())
+      .finally(() => held.abort());
   }
 
   async fetch(text?: string): Promise<VaultOutcome<Fetched>> {
@@ -209,9 +214,8 @@ class LocalVault implements VaultSession {
   async #keepFresh(): Promise<void> {
     if (this.#isVisiting || performance.now() < (this.#failing?.againMs ?? 0) || !this.#isDue()) return;
     this.#isVisiting = true;
-    await navigator.locks
-      .request(notesKeyOf(this.#session.spaceId), { ifAvailable: true }, async lock => {
-        if (lock !== null && this.#isDue()) await this.#visit();
+    await inOneTab(thisTab.locks, notesKeyOf(this.#session.spaceId), async () => {
+        if (this.#isDue()) await this.#visit();
       })
       .finally(() => (this.#isVisiting = false));
   }

@@ -44,6 +44,8 @@ export interface GroupConfig {
   readonly stored: Pick<StoredSpace, 'agreement' | 'damaged'>;
   /** Names this tab's rows in the store it shares: its slot. */
   readonly seat: number;
+  /** Another tab has had this seat until now. */
+  readonly isTakenOver?: boolean;
   /** This device made the space, and nobody can have founded its group before. */
   readonly isFounder: boolean;
   readonly traits: Traits;

@@ -8,6 +8,7 @@
 import type { ReplicaId } from '../../base/ids.ts';
 import type { GroupHost } from './config.ts';
 import { encodeStanding, type Standing } from './messages.ts';
+import type { LinkId } from '../../net/transport.ts';
 
 /** How long after its end a tab may still be heard. */
 const lastWordsMs = 1000;
@@ -16,9 +17,12 @@ export class Doubles {
   readonly #host: Pick<GroupHost, 'clock' | 'reached' | 'emit'>;
   /** Since when each has been heard. */
   readonly #heard = new Map<ReplicaId, number>();
+  /** The links that stood when we took the seat over. A tab that thaws may still deliver old words on one (AGREE38). */
+  readonly #earlierLinks = new Set<LinkId>();
 
-  constructor(host: Pick<GroupHost, 'clock' | 'reached' | 'emit'>) {
+  constructor(host: Pick<GroupHost, 'clock' | 'reached' | 'emit'>, isTakenOver: boolean) {
     this.#host = host;
+    if (isTakenOver) for (const { linkId } of host.reached()) this.#earlierLinks.add(linkId);
   }
 
   /** On its own link: what a neighbour passes on may be old. */
@@ -30,7 +34,8 @@ export class Doubles {
   get isThere(): boolean {
     if (this.#heard.size === 0) return false;
     const nowMs = this.#host.clock.monotonicMs();
-    for (const { replicaId, isConnected, through } of this.#host.reached()) {
+    for (const { replicaId, linkId, isConnected, through } of this.#host.reached()) {
+      if (this.#earlierLinks.has(linkId)) continue;
       const heardMs = this.#heard.get(replicaId);
       if (isConnected && through === undefined && heardMs !== undefined && nowMs - heardMs >= lastWordsMs)
         return true;

@@ -38,7 +38,7 @@ export function groupPartsOf(
     knownMembers,
     relay,
     attention: new Attention(config, tuning.hiddenMs, knownMembers),
-    doubles: new Doubles(host),
+    doubles: new Doubles(host, config.isTakenOver === true),
     sender: new GroupSender(host, knownMembers, relay),
     firstSeat: config.seat === firstSeat ? new FirstSeat(host, config.stored, config.random) : undefined,
   };

@@ -67,6 +67,8 @@ const isMembers = (key: Uint8Array, seat: number): boolean =>
 const lockedBit = 0x8000;
 
 type Rows = Pick<StoredSpace, 'agreement' | 'damaged'>;
+export const rowsOfSeat = ({ agreement }: Rows, seat: number): AgreementRow[] =>
+  agreement.filter(({ key }) => (seatOf(key) & ~lockedBit) === seat);
 /** The rows as a tab sees them that works under no lock. */
 export function withoutLocked({ agreement, damaged }: Rows): Rows {
   return {

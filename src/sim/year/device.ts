@@ -42,7 +42,7 @@ class SpaceLocks extends locks.SpaceLocks {
 
 export class VirtualDevice {
   readonly name: string;
-  readonly disk: VirtualDisk;
+  disk: VirtualDisk;
   readonly fileStore = new VirtualFileStore(() => this.disk.isFull);
   /** Of the last `open`. */
   runtime!: SpaceRuntime;
@@ -92,6 +92,12 @@ export class VirtualDevice {
     this.device = original.device;
     this.#link = original.#link;
     this.disk.copyFrom(original.disk);
+  }
+  /** Before the first `open`: becomes another tab of that device. */
+  protected shareProfile(original: VirtualDevice): void {
+    this.device = original.device;
+    this.#link = original.#link;
+    this.disk = original.disk;
   }
 
   get credentials(): SpaceCredentials {

@@ -25,6 +25,7 @@ export class VirtualDisk {
   keyring: Keyring | undefined;
   mailboxNotes: string | undefined;
   isFounder = true;
+  fencingToken = 0;
   /** By slot: the last batch of a log that was closed in order. */
   readonly cleanEnds = new Map<number, BatchId | undefined>();
   /** The least time that a commit takes, and that reading the whole log takes. */
@@ -147,6 +148,7 @@ export class VirtualDisk {
   }
 
   #write(transaction: StoreTransaction): CommitResult {
+    if ((transaction.fencingToken ?? this.fencingToken) !== this.fencingToken) return { ok: false, reason: 'closed' };
     this.onCommit?.(transaction);
     if (transaction.durability === 'strict') this.sync();
     else {

@@ -45,7 +45,7 @@ export class VirtualFileStore {
       read: (id, index) => Promise.resolve(this.#pieces.get(id)?.[index]),
       blob: id => Promise.resolve(new MemoryBlob(concatBytes(...(this.#pieces.get(id) ?? []).slice(1)))),
       freeBytes: () => Promise.resolve(this.#isFull() ? 0 : Infinity),
-      watch: events => events.elected(),
+      watch: events => events.elected(true),
       close: () => Promise.resolve(void (isClosed = true)),
     };
     const hash = (bytes: Uint8Array) => Promise.resolve(nobleCrypto.sha256(bytes));

@@ -8,6 +8,7 @@ import { features, pairs, planYear, type YearPlan } from './plan.ts';
 import { inSteps, type Story } from './steps.ts';
 import { violationIn } from './violation.ts';
 import { VirtualWorld } from './world.ts';
+import { planPhones, runPhones } from './tabs/phones.ts';
 
 export async function runYear(plan: YearPlan): Promise<Story> {
   const world = new VirtualWorld(plan.seed);
@@ -33,6 +34,7 @@ export async function runYear(plan: YearPlan): Promise<Story> {
 
 const clubAct = inSteps(planYear, runYear);
 const peopleAct = inSteps(planPeople, runPeople);
+const phonesAct = inSteps(planPhones, runPhones);
 
 export const yearScenario: AsyncScenario = {
   name: 'year',
@@ -41,6 +43,7 @@ export const yearScenario: AsyncScenario = {
   needs: {
     ...fromSeeds(0, 'write', 'share', 'invite'),
     ...fromSeeds(20, ...features, 'expiries', 'canCloseChecks', 'removalChecks', 'goneChecks'),
+    ...fromSeeds(20, 'thefts', 'seatChecks', 'readChecks'),
     ...fromSeeds(
       100,
       'safeChecks',
@@ -65,17 +68,15 @@ export const yearScenario: AsyncScenario = {
     ...fromSeeds(500, ...pairs),
   },
   swarm: { seeds: 16, minutes: 0 },
-  // Two acts, each in a world of its own: the devices of one space, and then people with several of both.
+  // Each act has a world of its own: the devices of one space, people with several of both, and the tabs of phones.
   run: async (...args) => {
-    const first = await clubAct.run(...args);
-    if (first.violation !== undefined) return first;
-    const second = await peopleAct.run(...args);
-    return {
-      ...second,
-      hash: first.hash,
-      atMs: first.atMs + second.atMs,
-      counts: { ...second.counts, ...first.counts },
-    };
+    let sum = await clubAct.run(...args);
+    for (const act of [peopleAct, phonesAct]) {
+      if (sum.violation !== undefined) break;
+      const next = await act.run(...args);
+      sum = { ...next, hash: sum.hash, atMs: sum.atMs + next.atMs, counts: { ...next.counts, ...sum.counts } };
+    }
+    return sum;
   },
-  shrink: async (...args) => (await clubAct.shrink(...args)) ?? peopleAct.shrink(...args),
+  shrink: async (...args) => (await clubAct.shrink(...args)) ?? (await peopleAct.shrink(...args)) ?? phonesAct.shrink(...args),
 };

@@ -159,7 +159,7 @@ export class FileDriver {
   async #start(engine: FileEngine): Promise<Running> {
     const running = await engine.Running.start(this, await engine.openStore());
     const { node, store } = running;
-    store.watch({ changed: id => node.refresh(id), elected: () => node.elect() });
+    store.watch({ changed: id => node.refresh(id), elected: isElected => node.elect(isElected) });
     this.running = running;
     this.changed();
     this.#tick();

@@ -128,7 +128,7 @@ export class FolderFileStore implements FileStore<Blob> {
   }
 
   watch(events: Parameters<FileStore['watch']>[0]): void {
-    events.elected();
+    events.elected(true);
   }
 
   async close(): Promise<void> {

@@ -20,6 +20,7 @@ import type { VerifierPort } from '../history/guest/verifier-port.ts';
 import type { SpaceCredentials } from '../locks/opening.ts';
 import type { MailboxAdapter } from '../mailbox/ports.ts';
 import type * as Locks from '../web/space-locks.ts';
+import type { TabLock, TabLocks } from './tab-locks.ts';
 import type { RenewableMesh } from './renewable-mesh.ts';
 import type { resumeReplica } from '../../replica/resume-replica.ts';
 import type { HistoryEngine } from '../history/open.ts';
@@ -48,7 +49,18 @@ export interface Device {
 }
 
 /** Where this replica's member of the group is stored. The tabs of a device have one seat each. */
-export type Seat = Pick<GroupConfig, 'stored' | 'seat'>;
+export type Seat = Pick<GroupConfig, 'stored' | 'seat' | 'isTakenOver'>;
+
+/** For the tabs of one disk to agree on who has the first seat (AGREE35 to AGREE39). */
+export interface SharedDisk {
+  readonly locks: TabLocks;
+  /** Of the slot that this tab opened in. */
+  readonly seatLock: TabLock;
+  readToken(): Promise<number>;
+  readSeats(): Promise<Seat['stored']>;
+  /** Raises the fencing token and reads the seats, in one transaction. */
+  raiseToken(): Promise<{ readonly token: number; readonly stored: Seat['stored'] }>;
+}
 
 /** This device's copy of one space, claimed for one replica. */
 export interface Disk extends Pick<Store, 'load' | 'resume' | 'scrub'> {
@@ -71,8 +83,7 @@ export interface Disk extends Pick<Store, 'load' | 'resume' | 'scrub'> {
   markFounded(): void;
   /** Calls `replaced` before a batch leaves, if another tab has stored a key other than `secret`. */
   guardKey?(secret: string | undefined, replaced: () => void): void;
-  /** Resolves with seat 0 once its tab has gone, and holds it until `signal` aborts. */
-  firstSeat?(signal: AbortSignal): Promise<Seat>;
+  readonly shared?: SharedDisk;
   /** `cleanEnd`: the last batch of our log, if the next opening need not ask peers about it. */
   close(cleanEnd: BatchId | undefined): Promise<void>;
 }

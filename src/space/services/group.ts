@@ -8,6 +8,8 @@ import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { DecisionService } from './decisions.ts';
 import { Jobs } from '../runtime/jobs.ts';
+import { SeatChooser, type TabInTheWay } from './first-seat.ts';
+import type { SeatFence } from './seat-fence.ts';
 
 declare global {
   /** Tests wait less long for voters (e2e/group-tuning.ts). */
@@ -24,7 +26,10 @@ export class GroupService implements Service {
   readonly #runtime: SpaceRuntime;
   readonly #subscribers = new Set<() => void>();
   /** Gives up the first seat, or the wait for it. */
-  #seated = new AbortController();
+  #seated: Jobs | undefined;
+  /** Undefined if no other tab shares the disk. */
+  readonly #chooser: SeatChooser | undefined;
+  #fence: SeatFence | undefined;
   #isFounded = false;
 
   constructor(runtime: SpaceRuntime, tuning = globalThis.peerloomGroupTuning?.(groupTuningDefault)) {
@@ -32,8 +37,14 @@ export class GroupService implements Service {
     this.tuning = tuning ?? groupTuningDefault;
     this.client = new GroupClient(call => runtime.driver.withGroup(call), runtime.platform.clock);
     this.decisions = new DecisionService(runtime);
+    const { shared } = runtime.platform.disk;
+    this.#chooser = shared && new SeatChooser(runtime, shared, (seat, fence) => this.#join(seat, fence));
     runtime.use(this);
     this.attach();
+  }
+
+  get tabInTheWay(): TabInTheWay | undefined {
+    return this.#chooser?.inTheWay;
   }
 
   /** Called after the group's state has changed, outside the replica's step. */
@@ -43,31 +54,13 @@ export class GroupService implements Service {
   }
 
   attach(): void {
-    const { driver, jobs, locks, platform, replica, seat } = this.#runtime;
+    const { driver, jobs, platform, replica, seat } = this.#runtime;
     if (replica.isReader || driver.isClosed) return;
-    const seated = new AbortController();
-    this.#seated = seated;
-    this.#join(seat);
-    if (seat.seat === 0) return;
-    // The member that votes for this device, perhaps the founder, is the one of its first tab. If
-    // that tab is closed, the member would be away while another tab is open.
-    void jobs.retry('taking the first seat', async () => {
-      if (seated.signal.aborted) return;
-      // A failed attempt must release the seat, or the next would wait for it forever.
-      const held = new Jobs(platform, seated.signal);
-      try {
-        const first = await platform.disk.firstSeat?.(held.signal);
-        if (first === undefined) return;
-        // The tab that had the seat may have left rows from under a later lock (LOCK19).
-        await locks.settled();
-        if (!held.signal.aborted) this.#join(first);
-      } catch (error) {
-        held.cancel();
-        throw error;
-      }
-    });
+    this.#seated = new Jobs(platform, jobs.signal);
+    if (this.#chooser === undefined) this.#join(seat);
+    else this.#chooser.start(this.#seated);
   }
-  #join(seat: Seat): void {
+  #join(seat: Seat, fence?: SeatFence): void {
     const { driver, origin, isProtected, platform } = this.#runtime;
     const { host, random } = platform;
     const traits = { ...host.traits(), isVisible: host.isVisible(), isPersisted: isProtected };
@@ -75,10 +68,15 @@ export class GroupService implements Service {
     const isFounder = origin.isFounder && !this.#isFounded && seat.seat === 0;
     const config = { ...seat, ...origin, isFounder, traits, random, tuning: this.tuning };
     this.seat = seat.seat;
-    driver.join(groupHost => new Group(groupHost, config));
+    this.#fence?.close();
+    this.#fence = fence;
+    driver.join(groupHost => new Group(fence?.around(groupHost) ?? groupHost, config));
     if (!traits.isVisible) driver.withGroup(group => group.setAway(true));
   }
 
+  tick(): void {
+    this.#fence?.tick();
+  }
   onEffect(effect: Shown): void {
     if (effect.type !== 'group') return;
     queueMicrotask(() => {
@@ -95,6 +93,8 @@ export class GroupService implements Service {
   /** Requests that are still unanswered end as in doubt. */
   detach(): void {
     this.#runtime.driver.withGroup(group => group.close());
+    this.#fence?.close();
+    this.#fence = undefined;
     this.close();
   }
   leave(): void {
@@ -106,6 +106,6 @@ export class GroupService implements Service {
   }
   close(): void {
     this.seat = undefined;
-    this.#seated.abort();
+    this.#seated?.cancel();
   }
 }

@@ -15,8 +15,9 @@ import { until } from '../until.ts';
 import { webNetwork } from '../web/network.ts';
 import { Courier } from './courier.ts';
 import CourierWorker from './courier.worker.ts?worker&inline';
-import { claimSlot, type Slot } from './slot.ts';
+import { claimSlot, type Slot } from '../runtime/tab-locks.ts';
 import { openTabPlatform, readSpace, type TabStorage } from './tab-platform.ts';
+import { webLocks } from './web-locks.ts';
 
 const load: LazyAdapters = {
   locks: () => import('../web/space-locks.ts'),
@@ -77,7 +78,7 @@ async function openStorage(invitation: SpaceLink | undefined): Promise<TabStorag
     const device = await publicKeysOf(keys);
     const { secret, locked } = invitation ?? { secret: await newSecret(device.deviceKey) };
     const spaceId = locked?.spaceId ?? spaceKeysOf(nobleCrypto, secret).spaceId;
-    slot = await claimSlot(spaceId);
+    slot = await claimSlot(webLocks, spaceId);
     if (slot === undefined) throw new OpenFailure('busy');
     if (locked && locks) await profiles.keepKeyring(spaceId, held => locks.keyringWith(held, secret, locked));
     const space = { spaceId, ...(locked === undefined && { secret }), openedMs: Date.now() };

@@ -13,7 +13,9 @@ import { webDevice } from '../web/device.ts';
 import { webSystem } from '../web/system.ts';
 import { closedWell, wasClosedWell } from './closed-well.ts';
 import type { Courier } from './courier.ts';
-import { waitForSlot, type Slot } from './slot.ts';
+import type { Slot } from '../runtime/tab-locks.ts';
+import { SeatStore } from '../../storage/indexeddb/seat-store.ts';
+import { webLocks } from './web-locks.ts';
 import { Verifying } from './verifying.ts';
 import { nextTask, whenIdle } from './when-idle.ts';
 
@@ -96,6 +98,7 @@ export async function readSpace(spaceId: SpaceId, how: 'load' | 'resume'): Promi
 }
 
 function diskOf({ profiles, slot, record: { spaceId } }: TabStorage, courier: Courier): Disk {
+  const seats = new SeatStore(spaceId);
   return {
     slot: slot.number,
     loadResume: () => import('../../replica/resume-replica.ts'),
@@ -112,14 +115,17 @@ function diskOf({ profiles, slot, record: { spaceId } }: TabStorage, courier: Co
       (await profiles.keepKeyring(spaceId, held => change(held.keyring))).keyring,
     guardKey: (secret, replaced) => courier.worksUnder(secret, replaced),
     markFounded: () => void profiles.founded(spaceId).catch(() => undefined),
-    firstSeat: async signal => {
-      await waitForSlot(spaceId, 0, signal);
-      const { agreement, damaged } = await readSpace(spaceId, 'resume');
-      return { seat: 0, stored: { agreement, damaged } };
+    shared: {
+      locks: webLocks,
+      seatLock: slot.seatLock,
+      readToken: () => seats.readToken(),
+      readSeats: () => seats.readSeats(),
+      raiseToken: () => seats.raiseToken(),
     },
     close: cleanEnd => {
       closedWell(spaceId, slot.number, cleanEnd);
       courier.close();
+      seats.close();
       slot.release();
       return Promise.resolve();
     },

@@ -17,27 +17,32 @@ interface Schema extends DBSchema {
 /** The quota is shared with the log: a film must leave room for a keystroke. */
 const reserveBytes = 200 * 1024 * 1024;
 
+/** Tells this tab whenever it gains or loses the lock of this name, until `signal` aborts. */
+export type Election = (name: string, elected: (isElected: boolean) => void, signal: AbortSignal) => void;
+
 export class IndexedDbFileStore implements FileStore<Blob> {
   readonly #connection: Connection<Schema>;
   readonly #tabs: BroadcastChannel;
   readonly #closed = new AbortController();
 
   readonly #takesBlobs: boolean;
+  readonly #election: Election | undefined;
 
-  private constructor(connection: Connection<Schema>, takesBlobs: boolean) {
+  private constructor(connection: Connection<Schema>, takesBlobs: boolean, election: Election | undefined) {
+    this.#election = election;
     this.#takesBlobs = takesBlobs;
     this.#connection = connection;
     this.#tabs = new BroadcastChannel(connection.name);
   }
 
-  static async open(spaceId: SpaceId): Promise<IndexedDbFileStore> {
+  static async open(spaceId: SpaceId, election?: Election): Promise<IndexedDbFileStore> {
     const connection = await new Connection<Schema>(`peerloom-files-${spaceId}`, 1).open({
       upgrade: db => {
         db.createObjectStore('records', { keyPath: 'id' });
         db.createObjectStore('pieces');
       },
     });
-    return new IndexedDbFileStore(connection, await canStoreBlobs(connection));
+    return new IndexedDbFileStore(connection, await canStoreBlobs(connection), election);
   }
 
   load(): Promise<CopyRecord[]> {
@@ -104,13 +109,7 @@ export class IndexedDbFileStore implements FileStore<Blob> {
   watch(events: Parameters<FileStore['watch']>[0]): void {
     const { signal } = this.#closed;
     this.#tabs.addEventListener('message', ({ data }: MessageEvent<FileId>) => events.changed(data));
-    navigator.locks
-      .request(this.#connection.name, { signal }, () => {
-        if (signal.aborted) return undefined;
-        events.elected();
-        return new Promise(release => signal.addEventListener('abort', release));
-      })
-      .catch(() => undefined);
+    this.#election?.(this.#connection.name, isElected => events.elected(isElected), signal);
   }
 
   close(): Promise<void> {

@@ -32,17 +32,19 @@ import type {
 import { Connection } from './connection.ts';
 import { rowRanges } from '../row-ranges.ts';
 
-/** Every value is a record under its checksum (records.ts). */
+/** Every value but the fencing token is a record under its checksum (records.ts). */
 interface SpaceSchema extends DBSchema {
   batches: { key: [ReplicaId, number, BatchId]; value: Uint8Array };
   heads: { key: ReplicaId; value: Uint8Array };
   outbox: { key: [ReplicaId, number]; value: Uint8Array };
   /** The keys are the rows' keys in hex. */
   agreement: { key: string; value: Uint8Array };
-  snapshots: { key: typeof theSnapshot; value: Uint8Array };
+  snapshots: { key: typeof theSnapshot | typeof fencingTokenKey; value: Uint8Array | number };
   packs: { key: string; value: Uint8Array };
 }
 const theSnapshot = 'latest';
+/** Beside the snapshot, where released versions never look. A table of its own would close their connections. */
+export const fencingTokenKey = 'fencing-token';
 const allStores = ['batches', 'heads', 'outbox', 'agreement', 'snapshots', 'packs'] as const;
 type Stores = StoreNames<SpaceSchema>[];
 type Reading = IDBPTransaction<SpaceSchema, Stores>;
@@ -135,9 +137,14 @@ export class IndexedDbStore implements Store {
     const heads = changes.flatMap(change => change.heads ?? []);
     const durability = changes.some(change => change.durability === 'strict') ? 'strict' : 'relaxed';
     try {
-      await connection.use(async database => {
+      const isFenced = await connection.use(async database => {
         const { generation } = connection;
         const transaction = database.transaction(allStores, 'readwrite', { durability });
+        for (const { fencingToken } of changes) {
+          if (fencingToken === undefined) continue;
+          transaction.done.catch(() => undefined);
+          if (fencingToken !== (await transaction.objectStore('snapshots').get(fencingTokenKey))) return true;
+        }
         const [head] = heads;
         if (head !== undefined && generation !== this.#checkedGeneration) {
           transaction.done.catch(() => undefined);
@@ -149,7 +156,9 @@ export class IndexedDbStore implements Store {
           this.#checkedGeneration = generation;
         }
         await writeAll(transaction, changes);
+        return false;
       });
+      if (isFenced) return { ok: false, reason: 'closed' };
       if (heads.length > 0) this.#doubtful.clear();
       return { ok: true };
     } catch (cause) {
@@ -226,7 +235,7 @@ const keyOf = ([replicaId, sequence, batchId]: SpaceSchema['batches']['key']): B
   return { replicaId, sequence, batchId };
 };
 /** Nobody here has written a value of another type. */
-const bytesOf = (value: unknown): Uint8Array => (value instanceof Uint8Array ? value : new Uint8Array());
+export const bytesOf = (value: unknown): Uint8Array => (value instanceof Uint8Array ? value : new Uint8Array());
 const headRecord = (head: Head) => sealRecord('head', headKeyBytes(head.replicaId), encodeHead(head));
 
 interface Rows {
@@ -269,7 +278,7 @@ async function findRest(transaction: Reading, rowsOf: typeof allRows): Promise<F
   for (const [i, replicaId] of headKeys.entries()) found.head(replicaId, bytesOf(headRecords[i]));
   for (const [i, [replicaId, sequence]] of rows.keys.entries())
     found.outboxRow({ replicaId, sequence }, bytesOf(rows.records[i]));
-  found.snapshotRecord(snapshot && bytesOf(snapshot));
+  found.snapshotRecord(snapshot === undefined ? undefined : bytesOf(snapshot));
   return found;
 }
 

@@ -10,3 +10,5 @@ export class MissingInBrowser extends Error {
     this.what = what;
   }
 }
+
+export const storageForKeys = 'storage for a CryptoKey';

@@ -10,6 +10,7 @@ import { carriedProfile, carryProfile } from './carried-profile.ts';
 import { Connection } from './connection.ts';
 import { makeDeviceKeys, readDeviceKeys, type DeviceKeys, type StoredKeys } from './device-keys.ts';
 import { keepAside, keptAside } from './spaces-aside.ts';
+import { MissingInBrowser, storageForKeys } from './missing-in-browser.ts';
 
 export interface SpaceRecord {
   readonly spaceId: SpaceId;
@@ -104,7 +105,13 @@ export class ProfileStore {
     return this.#connection.use(async database => {
       const transaction = database.transaction('device', 'readwrite', { durability: 'strict' });
       const first = await transaction.store.get('keys');
-      if (!first) await transaction.store.put(fresh, 'keys');
+      try {
+        if (!first) await transaction.store.put(fresh, 'keys');
+      } catch (cause) {
+        // Some iPhones clone a key, but cannot wrap it for the disk. Raw bytes would work, but any script could steal them.
+        const isRefused = cause instanceof DOMException && ['DataCloneError', 'DataError'].includes(cause.name);
+        throw isRefused ? new MissingInBrowser(storageForKeys, cause) : cause;
+      }
       await transaction.done;
       return readDeviceKeys(first ?? fresh);
     });

@@ -1,0 +1,152 @@
+/**
+ * Chooses this tab's seat in the group. The first seat has the device's vote, so some running tab must always
+ * have it (AGREE17, and AGREE35 to AGREE39).
+ *
+ *     own seat ──▶ slot 0's lock, given or stolen ──▶ token raised ──▶ first seat ──▶ lock or token lost ──▶ own seat
+ */
+import { equalBytes } from '../../base/bytes.ts';
+import { rowsOfSeat } from '../../replica/group/rows.ts';
+import { TransientFailure } from '../runtime/failures.ts';
+import { aborted, acquire, type Holder } from '../runtime/frozen-tabs.ts';
+import { Jobs } from '../runtime/jobs.ts';
+import type { Seat, SharedDisk } from '../runtime/platform.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { claimSlot, slotLockOf, type TabLock } from '../runtime/tab-locks.ts';
+import { until } from '../until.ts';
+import { SeatFence, stallMs } from './seat-fence.ts';
+
+const theftGraceMs = stallMs + 500;
+/** A transaction of a few rows that takes longer is waiting for another tab's. */
+const blockedAfterMs = 8000;
+/** A link to a released tab takes a moment to open. */
+const unlinkedProbesMax = 3;
+
+/** Another tab that only a person can get out of the way. */
+export type TabInTheWay = 'older-version' | 'frozen-transaction';
+
+export class SeatChooser {
+  inTheWay: TabInTheWay | undefined;
+  readonly #runtime: SpaceRuntime;
+  readonly #shared: SharedDisk;
+  readonly #lockName: string;
+  readonly #join: (seat: Seat, fence?: SeatFence) => void;
+  /** Slot 0's lock, if the tab opened with it and has not lost it. It outlasts a change of key. */
+  #openedWith: TabLock | undefined;
+  #unlinkedProbes = 0;
+
+  constructor(runtime: SpaceRuntime, shared: SharedDisk, join: (seat: Seat, fence?: SeatFence) => void) {
+    this.#runtime = runtime;
+    this.#shared = shared;
+    this.#lockName = slotLockOf(runtime.spaceId, 0);
+    this.#join = join;
+    this.#openedWith = runtime.platform.disk.slot === 0 ? shared.seatLock : undefined;
+  }
+
+  /** Runs until `jobs` are cancelled. A tab that has not lost its seat joins before this returns. */
+  start(jobs: Jobs): void {
+    const { platform, seat } = this.#runtime;
+    let isInOwnSeat = seat.seat !== 0;
+    if (isInOwnSeat) this.#join(seat);
+    void jobs.retry('taking the first seat', async signal => {
+      if (this.#openedWith !== undefined) await this.#keep(this.#openedWith, seat, jobs);
+      while (!signal.aborted) {
+        const tenure = new Jobs(platform, signal);
+        try {
+          if (!isInOwnSeat) await this.#joinOwnSeat(tenure);
+          isInOwnSeat = false;
+          await this.#takeOver(tenure);
+        } finally {
+          tenure.cancel();
+        }
+      }
+    });
+  }
+
+  /** Starts from the rows that the tab opened with, so that screens need not wait for a write. */
+  async #keep(lock: TabLock, seat: Seat, jobs: Jobs): Promise<void> {
+    const tenure = new Jobs(this.#runtime.platform, jobs.signal);
+    let fence = new SeatFence(this.#runtime, this.#shared, tenure);
+    this.#join(seat, fence);
+    if (lock.stolen.aborted) tenure.cancel();
+    lock.stolen.addEventListener('abort', () => tenure.cancel());
+    void tenure.retry('raising the fencing token', async signal => {
+      const { token, stored } = await this.#shared.raiseToken();
+      signal.throwIfAborted();
+      if (!isUnchanged(seat.stored, stored)) {
+        fence = new SeatFence(this.#runtime, this.#shared, tenure);
+        this.#join({ seat: 0, stored }, fence);
+      }
+      fence.begin(token);
+    });
+    await aborted(tenure.signal);
+    if (jobs.signal.aborted) return;
+    this.#openedWith = undefined;
+    lock.release();
+  }
+
+  async #joinOwnSeat({ signal }: Jobs): Promise<void> {
+    const { driver, locks, platform, spaceId } = this.#runtime;
+    let seat = platform.disk.slot;
+    if (seat === 0) {
+      const free = await claimSlot(this.#shared.locks, spaceId);
+      if (free === undefined) throw new TransientFailure('every slot is taken');
+      // The seat's writes have ended by the time that the first seat is lost again.
+      void aborted(signal).then(() => free.release());
+      seat = free.number;
+    }
+    await until(driver, () => driver.isAtRest, signal);
+    const stored = await this.#shared.readSeats();
+    await locks.settled();
+    signal.throwIfAborted();
+    this.#join({ seat, stored });
+  }
+
+  /** Resolves when the first seat has been taken and lost again. */
+  async #takeOver(tenure: Jobs): Promise<void> {
+    const { locks, platform } = this.#runtime;
+    const contender = {
+      ...platform,
+      locks: this.#shared.locks,
+      isVisible: () => platform.host.isVisible(),
+      probed: (holder: Holder) => this.#probed(holder, tenure),
+    };
+    const lock = await acquire(contender, this.#lockName, tenure.signal);
+    this.inTheWay = undefined;
+    void aborted(lock.stolen).then(() => tenure.cancel());
+    const take = async (signal: AbortSignal): Promise<void> => {
+      const { token, stored } = await this.#shared.raiseToken();
+      // The tab that had the seat may have left rows from under a later lock (LOCK19).
+      await locks.settled();
+      signal.throwIfAborted();
+      const fence = new SeatFence(this.#runtime, this.#shared, tenure);
+      this.#join({ seat: 0, stored, isTakenOver: true }, fence);
+      fence.begin(token);
+    };
+    tenure.after(lock.isTheft ? theftGraceMs : 0, () => void tenure.retry('raising the fencing token', take));
+    await aborted(tenure.signal);
+  }
+
+  async #probed(holder: Holder, tenure: Jobs): Promise<void> {
+    const isUnlinked = holder === 'unfenced' && !(await this.#areOtherTabsLinked());
+    this.#unlinkedProbes = isUnlinked ? this.#unlinkedProbes + 1 : 0;
+    this.inTheWay = this.#unlinkedProbes >= unlinkedProbesMax ? 'older-version' : undefined;
+    if (holder !== 'frozen') return;
+    const cancel = tenure.after(blockedAfterMs, () => (this.inTheWay = 'frozen-transaction'));
+    await this.#shared.raiseToken().finally(cancel);
+    this.inTheWay = undefined;
+  }
+
+  async #areOtherTabsLinked(): Promise<boolean> {
+    const { tabs } = await this.#shared.locks.inspect(this.#lockName);
+    const { replica } = this.#runtime;
+    const linked = replica.status().peers.filter(peer => peer.deviceId === replica.deviceId && peer.state === 'connected');
+    return linked.length + 1 >= tabs;
+  }
+}
+
+function isUnchanged(before: Seat['stored'], now: Seat['stored']): boolean {
+  const bytesOf = (stored: Seat['stored']) => rowsOfSeat(stored, 0).flatMap(({ key, value }) => [key, value]);
+  const earlier = bytesOf(before);
+  const later = bytesOf(now);
+  return earlier.length === later.length && earlier.every((bytes, at) => equalBytes(bytes, later[at] ?? new Uint8Array()));
+}

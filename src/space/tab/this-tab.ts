@@ -1,0 +1,5 @@
+import type { Contender } from '../runtime/frozen-tabs.ts';
+import { webSystem } from '../web/system.ts';
+import { webLocks } from './web-locks.ts';
+
+export const thisTab: Contender = { ...webSystem, locks: webLocks, isVisible: () => !document.hidden };

@@ -15,5 +15,5 @@ COPY --from=build /home/node/build/peerloom-*.tgz .
 RUN npm install ./peerloom-*.tgz && npm cache clean --force && mkdir data
 VOLUME /home/node/data
 EXPOSE 8080 8080/udp
-HEALTHCHECK CMD ["node", "-e", "fetch('http://127.0.0.1:' + (process.env.PORT || 8080) + '/readyz').then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))"]
+HEALTHCHECK CMD ["node", "-e", "require('http').get({ host: process.env.PEERLOOM_HOST || '127.0.0.1', port: process.env.PORT || 8080, path: '/readyz' }, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1))"]
 CMD ["node", "node_modules/peerloom/signaling-server/peerloom.mjs"]

@@ -17,7 +17,10 @@ export interface Certificate {
 export interface ProxyOptions {
   /** The port of the server behind it. */
   readonly behind: number;
-  readonly certificate: Certificate;
+  /** Without one, Caddy uses its internal issuer. */
+  readonly certificate?: Certificate;
+  /** Another file of examples/hosting. */
+  readonly example?: string;
   /** A free one when absent. */
   readonly port?: number;
   /** What an operator does differently from the example. */
@@ -45,12 +48,12 @@ export class Proxy {
     const folder = await mkdtemp(join(tmpdir(), 'peerloom-proxy-'));
     await chmod(folder, 0o755);
     const example = await readFile(
-      `examples/hosting/${name === 'nginx' ? 'nginx.conf' : 'Caddyfile'}`,
+      `examples/hosting/${options.example ?? (name === 'nginx' ? 'nginx.conf' : 'Caddyfile')}`,
       'utf8',
     );
     const site = change(example).replace('127.0.0.1:8080', `127.0.0.1:${String(behind)}`);
     const file = join(folder, 'config');
-    await writeFile(file, (name === 'nginx' ? forNginx : forCaddy)(site, port, certificate));
+    await writeFile(file, name === 'nginx' && certificate ? forNginx(site, port, certificate) : forCaddy(site, port, certificate));
     const args =
       name === 'nginx'
         ? ['-p', folder, '-c', file, '-e', 'stderr']
@@ -93,7 +96,8 @@ function forNginx(site: string, port: number, { cert, key }: Certificate): strin
 }
 
 /** It asks nobody for a certificate, and takes no orders. */
-function forCaddy(site: string, port: number, { cert, key }: Certificate): string {
-  const here = `https://localhost:${String(port)} {\nbind 127.0.0.1\ntls ${cert} ${key}`;
-  return `{\nadmin off\nauto_https off\nocsp_stapling off\n}\n${site.replace('example.org {', here)}`;
+function forCaddy(site: string, port: number, certificate: Certificate | undefined): string {
+  const tls = certificate ? `${certificate.cert} ${certificate.key}` : 'internal';
+  const here = `https://localhost:${String(port)} {\nbind 127.0.0.1\ntls ${tls}`;
+  return `{\nadmin off\nauto_https ${certificate ? 'off' : 'disable_redirects'}\nskip_install_trust\nocsp_stapling off\n}\n${site.replace('example.org {', here)}`;
 }

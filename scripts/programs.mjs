@@ -25,6 +25,7 @@ const PROGRAMS = {
   nftables: ['nft'],
   coturn: ['turnserver'],
   nginx: ['nginx'],
+  systemd: ['systemd-analyze'],
   caddy: ['caddy'],
   'nats-server': ['nats-server'],
   python3: ['python3'],

@@ -6,7 +6,16 @@ import type { ServerResponse } from 'node:http';
 import process from 'node:process';
 import { metric, type Metrics } from './metrics.ts';
 
+export interface MailboxHealth {
+  /** The system's code, if the folder cannot be written. */
+  readonly failure: string | undefined;
+  /** As the limits count them. */
+  readonly bytes: number;
+  readonly bytesMax: number;
+}
+
 export interface Vitals {
+  readonly mailboxes: MailboxHealth | undefined;
   readonly rooms: number;
   /** y-webrtc's. */
   readonly topics: number;
@@ -19,32 +28,25 @@ export interface Vitals {
   readonly metrics: Metrics;
 }
 
-/** Answers `/healthz`, `/readyz` and `/metrics`; false if the path is none of them. */
-export function answerVitals(path: string | undefined, response: ServerResponse, vitals: Vitals): boolean {
-  switch (path) {
-    case '/healthz': {
-      const { rooms, topics, sockets, connections, draining, nats, metrics } = vitals;
-      const body = { ok: true, rooms, topics, sockets, connections, draining, nats, counters: metrics };
-      send(response, 200, 'application/json', `${JSON.stringify(body)}\n`);
-      return true;
-    }
-    case '/readyz':
-      send(
-        response,
-        vitals.draining ? 503 : 200,
-        'text/plain; charset=utf-8',
-        vitals.draining ? 'draining\n' : 'ready\n',
-      );
-      return true;
-    case '/metrics':
-      send(response, 200, 'text/plain; version=0.0.4; charset=utf-8', metricsOf(vitals));
-      return true;
-    default:
-      return false;
+export const isVitalsPath = (path = ''): boolean => ['/healthz', '/readyz', '/metrics'].includes(path);
+
+export function answerVitals(path: string | undefined, response: ServerResponse, vitals: Vitals): void {
+  const { metrics, ...counts } = vitals;
+  const ok = vitals.mailboxes?.failure === undefined;
+  if (path === '/healthz') send(response, 200, 'application/json', `${JSON.stringify({ ok, ...counts, counters: metrics })}\n`);
+  else if (path === '/metrics') send(response, 200, 'text/plain; version=0.0.4; charset=utf-8', metricsOf(vitals));
+  else {
+    const problem = whyNotReady(vitals);
+    send(response, problem === undefined ? 200 : 503, 'text/plain; charset=utf-8', `${problem ?? 'ready'}\n`);
   }
 }
 
-function metricsOf({ rooms, topics, sockets, connections, draining, nats, metrics }: Vitals): string {
+function whyNotReady({ draining, mailboxes }: Vitals): string | undefined {
+  if (draining) return 'draining';
+  return mailboxes?.failure && `the mailbox folder is unusable: ${mailboxes.failure}`;
+}
+
+function metricsOf({ rooms, topics, sockets, connections, draining, nats, mailboxes, metrics }: Vitals): string {
   const gauge = (name: string, help: string, value: number): Iterable<string> =>
     metric(name, 'gauge', help, [['', value]]);
   const lines = [
@@ -58,6 +60,12 @@ function metricsOf({ rooms, topics, sockets, connections, draining, nats, metric
     ...(nats === undefined ? [] : gauge('nats_connected', '1 while NATS is connected.', nats ? 1 : 0)),
     ...metrics.prometheusLines(nats !== undefined),
   ];
+  if (mailboxes !== undefined)
+    lines.push(
+      ...gauge('mailbox_bytes', 'Size of the mailbox folder, as the limits count it.', mailboxes.bytes),
+      ...gauge('mailbox_limit_bytes', 'The limit of all mailboxes.', mailboxes.bytesMax),
+      ...gauge('mailbox_usable', '1 while the mailbox folder can be written.', mailboxes.failure === undefined ? 1 : 0),
+    );
   return `${lines.join('\n')}\n`;
 }
 

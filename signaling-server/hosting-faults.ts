@@ -35,12 +35,16 @@ export interface HostingFaultsOptions {
 
 export class HostingFaults {
   readonly #options: HostingFaultsOptions;
-  readonly #certificate: X509Certificate | undefined;
+  #certificate: X509Certificate | undefined;
   readonly #saidMs = new Map<Kind, number>();
 
   constructor(options: HostingFaultsOptions) {
     this.#options = options;
-    this.#certificate = options.cert === undefined ? undefined : new X509Certificate(options.cert);
+    if (options.cert !== undefined) this.useCertificate(options.cert);
+  }
+
+  useCertificate(cert: string | Buffer): void {
+    this.#certificate = new X509Certificate(cert);
     this.#checkCertificate(undefined);
   }
 
@@ -117,7 +121,7 @@ export class HostingFaults {
     if (nowMs > Date.parse(validTo))
       this.#say(
         'certificate',
-        `The certificate expired on ${validTo}. Renew it, and start the server again.`,
+        `The certificate expired on ${validTo}. Renew it: the server then loads the new files.`,
       );
     else if (nowMs < Date.parse(validFrom))
       this.#say(

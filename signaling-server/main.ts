@@ -2,15 +2,19 @@
  * The server's command line: `peerloom`. In a clone it is `npm start`, which comes here after
  * installing and building what is missing. The options are in options.mjs.
  */
-import { networkInterfaces } from 'node:os';
 import { dirname, join } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
-import { command, listenFailure, readOptions, usage, version, type ServerOptions } from './options.mjs';
+import { listenFailure, readOptions, usage, version, type ServerOptions } from './options.mjs';
 import { createSignalingServer, type SignalingServer, type SignalingServerOptions } from './server.ts';
 import { writeStaticFolder } from './static-folder.ts';
 import { errorMessage } from '../src/base/errors.ts';
+import { greeting, isEverywhere, lanAddresses, type Lan } from './greeting.ts';
+import { isLoopback } from './addresses.ts';
+import { lanCertificate } from './lan.ts';
+import { renewalCheckMs, renewalOf } from './renewal.ts';
+import type { KeyPair } from './tls-port.ts';
 
 /**
  * Under load V8 lets the space for young objects grow to 48 MB, and keeps it: that is more than
@@ -58,7 +62,9 @@ async function main(): Promise<void> {
   }
   const { port, host, tls, origins, trustedHops, withoutStun, stun, turn, also, limits } = read.value;
   let server: SignalingServer;
+  let lan: Lan | undefined;
   try {
+    lan = read.value.lan && (await lanOf(read.value));
     server = await createSignalingServer({
       distDir,
       port,
@@ -73,14 +79,17 @@ async function main(): Promise<void> {
       limits,
       ...(await clusterOf(read.value)),
       ...mailboxesOf(read.value),
-      ...(host ? { host } : {}),
+      // With --lan, the host is the address for phones, and localhost is served too.
+      ...(host && (!lan || isLoopback(host)) ? { host } : {}),
       ...(tls ? { tls } : {}),
+      ...(lan && { tls: lan.tls, lanAddress: lan.address }),
     });
   } catch (error) {
-    fail(error instanceof MailboxesUnusable ? error.message : listenFailure(error, read.value));
+    fail(error instanceof OptionUnusable ? error.message : listenFailure(error, read.value));
     return;
   }
-  for (const line of greeting(server, read.value)) say(line);
+  say(await greeting(server, read.value, lan));
+  followRenewals(server, read.value);
   const keeping = keepSpaces(server, read.value);
   const close = async (): Promise<void> => {
     say('Stopping. Browsers will reconnect when the server is back.');
@@ -107,8 +116,8 @@ async function clusterOf({ nats }: ServerOptions): Promise<Pick<SignalingServerO
   return { createCluster: parts => natsCluster(nats, parts, say) };
 }
 
-class MailboxesUnusable extends Error {
-  override readonly name = 'MailboxesUnusable';
+class OptionUnusable extends Error {
+  override readonly name = 'OptionUnusable';
 }
 
 /** What `--mailboxes` asks for. Most servers keep none, and load none of this code. */
@@ -126,7 +135,7 @@ function mailboxesOf({
       const { Mailboxes } = await import('./mailboxes/mailboxes.ts');
       return Mailboxes.open(mailboxDir, parts).catch((cause: unknown) => {
         const message = `--mailboxes: can’t keep mailboxes in ${mailboxDir}: ${errorMessage(cause)}`;
-        throw new MailboxesUnusable(message, { cause });
+        throw new OptionUnusable(message, { cause });
       });
     },
   };
@@ -160,37 +169,24 @@ async function keepSpaces(server: SignalingServer, { keep: links, dataDir, files
   }
 }
 
-function greeting(server: SignalingServer, { host, mailboxDir, areMailboxesLocal }: ServerOptions): string[] {
-  const scheme = server.tls ? 'https' : 'http';
-  const at = (address: string): string =>
-    `${scheme}://${address.includes(':') ? `[${address}]` : address}:${String(server.port)}`;
-  const everywhere = host === undefined || host === '0.0.0.0' || host === '::';
-  const lines = ['Peerloom is ready.', '', `  On this computer:  ${at(everywhere ? 'localhost' : host)}`];
-  if (everywhere) for (const address of lanAddresses()) lines.push(`  On this network:   ${at(address)}`);
-  if (!server.tls && everywhere)
-    lines.push(
-      '',
-      'Other devices need https. Without it, browsers allow no encryption and no storage:',
-      `  ${command} --tls CERT KEY`,
-    );
-  if (mailboxDir !== undefined && server.hasMailboxes)
-    lines.push(
-      '',
-      areMailboxesLocal
-        ? `Mailboxes for this computer only are kept in ${mailboxDir}. --no-mailboxes turns them off.`
-        : `Mailboxes are kept in ${mailboxDir}.`,
-    );
-  if (server.stunFailure !== undefined)
-    lines.push('', `STUN is off: UDP port ${server.port} isn’t available (${server.stunFailure}).`);
-  return [...lines, '', 'Stop it with Ctrl+C.'];
+/** What `--lan` asks for. */
+async function lanOf({ host, tls, dataDir }: ServerOptions): Promise<Lan> {
+  const address = isEverywhere(host) ? lanAddresses()[0] : host;
+  if (address === undefined) throw new OptionUnusable('--lan: this computer is in no network. Connect it to the phones’ Wi-Fi.');
+  const folder = join(dataDir, 'certificates');
+  const pair = tls ?? (await lanCertificate(folder, address).catch((cause: unknown) => {
+    throw new OptionUnusable(`--lan: can’t keep a certificate in ${folder}: ${errorMessage(cause)}. --data DIR names another folder.`, { cause });
+  }));
+  return { address, tls: pair };
 }
 
-/** Only IPv4: nobody types a link with an IPv6 address. */
-function lanAddresses(): string[] {
-  return Object.values(networkInterfaces())
-    .flatMap(addresses => addresses ?? [])
-    .filter(({ family, internal }) => family === 'IPv4' && !internal)
-    .map(({ address }) => address);
+function followRenewals(server: SignalingServer, { tls, tlsFiles }: ServerOptions): void {
+  if (tls === undefined || tlsFiles === undefined) return;
+  const use = (pair: KeyPair): void => {
+    server.useCertificate(pair);
+    say('The renewed certificate is in use.');
+  };
+  setInterval(renewalOf(tlsFiles, tls, { use, warn }), renewalCheckMs).unref();
 }
 
 await main();

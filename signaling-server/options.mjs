@@ -3,6 +3,7 @@
  * because scripts/start.mjs reads it before anything is installed: a mistyped port should not cost
  * a build first.
  */
+import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { homedir } from 'node:os';
@@ -15,6 +16,8 @@ import { defaultLimits } from './limits.mjs';
  * @property {number} port
  * @property {string} [host]
  * @property {{ readonly cert: string; readonly key: string }} [tls] PEM texts, read from the files that were named.
+ * @property {readonly [cert: string, key: string]} [tlsFiles]
+ * @property {true} [lan]
  * @property {readonly string[]} origins
  * @property {number} trustedHops
  * @property {boolean} withoutStun
@@ -46,15 +49,17 @@ export const usage = `${command} [options]
 Serves the Peerloom app, and helps browsers find each other.
 To test a node of a distributed systems course instead, see peerloom check --help.
 
+  --lan                   try it with phones on this network: makes a certificate, and offers small mailboxes
   --port PORT             use another port than 8080 (or set PORT=9000)
-  --host ADDRESS          listen on this address only; 127.0.0.1 means this computer alone
-  --tls CERT KEY          serve https with these two PEM files; other devices need it
+  --host ADDRESS          listen on this address only; 127.0.0.1 means this computer alone.
+                          With --lan, the address that phones use
+  --tls CERT KEY          serve https with these two PEM files, and load them again when they are renewed
   --mailboxes DIR         offer mailboxes, in this folder: encrypted changes wait there for people who aren't
                           online together. You can't read them. Each space switches its own on, in Share
   --no-mailboxes          offer no mailboxes. Without options, a clone offers small ones to this computer only
   --keep LINK             keep a copy of this space here, so that people get changes while nobody else is
                           online; repeat it for more spaces. Anyone who can read the link can read the space
-  --data DIR              the folder for these copies; .peerloom in your home folder by default
+  --data DIR              the folder for these copies and for --lan; .peerloom in your home folder by default
   --files-max SIZE        keep at most this much of each space's attached files; 10GB by default
   --origin ORIGIN         let pages of this origin use the server, such as https://loom.example.org;
                           repeat it for more. By default only pages of the server's own host may
@@ -89,6 +94,7 @@ const inEnvironment = {
   static: 'value',
   mailboxes: 'value',
   'trusted-hops': 'value',
+  lan: 'flag',
   'no-stun': 'flag',
   'no-y-webrtc': 'flag',
   'no-relay': 'flag',
@@ -143,7 +149,6 @@ function argsOf(env) {
  * @returns {{ ok: true, value: Readonly<ServerOptions> } | { ok: false, reason: string }}
  */
 export function readOptions(args, env) {
-  const refuse = reason => ({ ok: false, reason });
   const portText = env['PORT'] ?? '';
   if (portText !== '' && !isPort(portText))
     return refuse(`PORT must be a number from 0 to 65535, not "${portText}".`);
@@ -163,6 +168,7 @@ export function readOptions(args, env) {
 
   const left = [...argsOf(env), ...args.flatMap(arg => /^(--[a-z-]+)=(.*)$/s.exec(arg)?.slice(1) ?? [arg])];
   let isPlain = true;
+  let refusesMailboxes = false;
   for (let flag = left.shift(); flag !== undefined; flag = left.shift()) {
     isPlain &&= plainOptions.includes(flag);
     if (flag === '--port') {
@@ -186,6 +192,7 @@ export function readOptions(args, env) {
       value.mailboxDir = folder;
     } else if (flag === '--no-mailboxes') {
       delete value.mailboxDir;
+      refusesMailboxes = true;
     } else if (flag === '--static') {
       const folder = left.shift() ?? '';
       if (folder === '' || folder.startsWith('--')) return refuse('--static needs a folder.');
@@ -204,14 +211,12 @@ export function readOptions(args, env) {
         keyFile.startsWith('--')
       )
         return refuse('--tls needs two files: the certificate and its key, both PEM.');
-      const cert = readPem(certFile, /-----BEGIN (?:TRUSTED )?CERTIFICATE-----/);
-      if (cert === undefined) return refuse(`--tls: ${certFile} is not a readable PEM certificate.`);
-      const key = readPem(keyFile, /-----BEGIN (?:[A-Z]+ )?PRIVATE KEY-----/);
-      if (key === undefined)
-        return refuse(`--tls: ${keyFile} is not a readable PEM key without a passphrase.`);
-      const unfit = whyUnfit({ cert, key });
-      if (unfit) return refuse(`--tls: ${certFile} and ${keyFile} do not work together: ${unfit}`);
-      value.tls = { cert, key };
+      const pair = readKeyPair(certFile, keyFile);
+      if (!pair.ok) return pair;
+      value.tls = pair.value;
+      value.tlsFiles = [certFile, keyFile];
+    } else if (flag === '--lan') {
+      value.lan = true;
     } else if (flag === '--origin') {
       const origin = left.shift() ?? '';
       if (!URL.canParse(origin) || new URL(origin).origin !== origin)
@@ -267,6 +272,11 @@ export function readOptions(args, env) {
     value.areMailboxesLocal = true;
     value.limits = { ...localMailboxLimits, ...value.limits };
   }
+  if (value.lan && value.mailboxDir === undefined && !refusesMailboxes) {
+    // In a clone they are those of a plain start, so that its guest links stay.
+    value.mailboxDir = env[localMailboxesVariable] || join(value.dataDir, 'mailboxes');
+    value.limits = { ...localMailboxLimits, ...value.limits };
+  }
   return { ok: true, value };
 }
 
@@ -285,6 +295,7 @@ function isNatsUrl(text) {
   }
 }
 
+const refuse = reason => ({ ok: false, reason });
 const isPort = text => /^[0-9]{1,5}$/.test(text) && Number(text) <= 65535;
 
 /**
@@ -305,6 +316,21 @@ function readSecret(file) {
   }
 }
 
+/**
+ * @param {string} certFile
+ * @param {string} keyFile
+ * @returns {{ ok: true, value: { cert: string, key: string } } | { ok: false, reason: string }}
+ */
+export function readKeyPair(certFile, keyFile) {
+  const cert = readPem(certFile, /-----BEGIN (?:TRUSTED )?CERTIFICATE-----/);
+  if (cert === undefined) return refuse(`--tls: ${certFile} is not a readable PEM certificate.`);
+  const key = readPem(keyFile, /-----BEGIN (?:[A-Z]+ )?PRIVATE KEY-----/);
+  if (key === undefined) return refuse(`--tls: ${keyFile} is not a readable PEM key without a passphrase.`);
+  const unfit = whyUnfit({ cert, key });
+  if (unfit) return refuse(`--tls: ${certFile} and ${keyFile} do not work together: ${unfit}.`);
+  return { ok: true, value: { cert, key } };
+}
+
 function readPem(file, mark) {
   try {
     const text = readFileSync(file, 'utf8');
@@ -321,7 +347,8 @@ function readPem(file, mark) {
 function whyUnfit(tls) {
   try {
     createSecureContext(tls);
-    return undefined;
+    // OpenSSL accepts a key of another algorithm, and then fails every handshake.
+    return new X509Certificate(tls.cert).checkPrivateKey(createPrivateKey(tls.key)) ? undefined : 'the key is of another certificate';
   } catch (error) {
     return error instanceof Error ? error.message : String(error);
   }

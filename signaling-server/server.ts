@@ -17,19 +17,18 @@ import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import type { Socket as UdpSocket } from 'node:dgram';
 import { createServer as createHttpServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import { createServer as createHttpsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { TLSSocket } from 'node:tls';
 import { WebSocketServer } from 'ws';
-import { signalingPath, signalingTextBytesMax } from '../src/net/signaling.ts';
-import { callerOf } from './addresses.ts';
+import { publicAddressHeader, signalingPath, signalingTextBytesMax } from '../src/net/signaling.ts';
+import { callerOf, isLoopback, originOf } from './addresses.ts';
 import { Admission, type Refusal } from './admission.ts';
 import { OtherServers } from './other-servers.ts';
 import { Metrics } from './metrics.ts';
-import { answerVitals } from './endpoints.ts';
+import { answerVitals, isVitalsPath, type MailboxHealth } from './endpoints.ts';
 import { FrameBuckets } from './frame-buckets.ts';
-import { securityHeaders } from './headers.ts';
+import { hostNameOf, securityHeaders } from './headers.ts';
 import { HostingFaults } from './hosting-faults.ts';
 import { IceServers, type IceOptions } from './ice-servers.ts';
 import { defaultLimits, type ServerLimits } from './limits.mjs';
@@ -40,12 +39,15 @@ import { Rooms } from './rooms.ts';
 import { answer, StaticFiles } from './static.ts';
 import { startStun } from './stun.ts';
 import { Topics } from './y-webrtc/topics.ts';
+import { addTls, redirectToHttps, type KeyPair } from './tls-port.ts';
 
 export interface SignalingServerOptions {
   /** The built app. It may be missing: the relay works without it. */
   readonly distDir: string;
-  /** PEM texts. */
-  readonly tls?: { readonly cert: string | Buffer; readonly key: string | Buffer };
+  /** Plain http on the same port is then redirected. */
+  readonly tls?: KeyPair;
+  /** Where other devices reach it. With it, `localhost` keeps plain http, and its pages hand out links to there. */
+  readonly lanAddress?: string;
   /** The address to listen on; absent: all of them. */
   readonly host?: string;
   /** 0 takes a free port. */
@@ -104,6 +106,8 @@ export interface MailboxHost {
   readonly watchers: MailboxWatchers;
   /** Never rejects. */
   serve(request: IncomingMessage, response: ServerResponse, address: string): Promise<void>;
+  /** Never rejects. */
+  health(): Promise<MailboxHealth>;
   close(): void;
 }
 
@@ -117,6 +121,8 @@ export interface SignalingServer {
   readonly metrics: Metrics;
   /** From now on the server alone does not keep the process alive. */
   unref(): void;
+  /** For connections from now on. */
+  useCertificate(pair: KeyPair): void;
   /**
    * Another way to the relay, for code in this process and only on this computer: a certificate
    * names other hosts. Resolves with its address.
@@ -138,7 +144,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const trustedHops = options.trustedHops ?? 0;
   const admission = new Admission({ limits, origins: options.origins ?? [], trustedHops });
   const tls = options.tls !== undefined;
-  const files = new StaticFiles(options.distDir, tls, new OtherServers(options.also ?? []));
+  const files = new StaticFiles(options.distDir, new OtherServers(options.also ?? []));
   const nowMs = (): number => performance.now();
   const frames = options.withoutRelay === true ? undefined : new FrameBuckets(limits);
   const parts = { rooms, topics, frames, metrics, limits, nowMs };
@@ -154,8 +160,11 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   });
   let draining = false;
 
-  const onRequest = (request: IncomingMessage, response: ServerResponse): void => {
-    const vitals = {
+  const needsHttps = ({ socket, headers }: IncomingMessage): boolean =>
+    tls && !(socket instanceof TLSSocket) && !(options.lanAddress !== undefined && isLoopback(hostNameOf(headers.host)));
+  const onVitals = async (request: IncomingMessage, response: ServerResponse): Promise<void> =>
+    answerVitals(request.url, response, {
+      mailboxes: await mailboxes?.health(),
       rooms: rooms.roomCount,
       topics: topics?.topicCount ?? 0,
       sockets: admission.sockets.all,
@@ -163,8 +172,13 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       draining,
       nats: cluster?.isConnected(),
       metrics,
-    };
-    if (answerVitals(request.url, response, vitals)) return;
+    });
+  const onRequest = (request: IncomingMessage, response: ServerResponse): void => {
+    // Also over plain http, so that one health check fits every setup.
+    if (isVitalsPath(request.url)) {
+      void onVitals(request, response);
+      return;
+    }
     const address = callerOf(request, trustedHops);
     const refusal = draining ? leaving : admission.request(address, nowMs());
     const headers = securityHeaders(request.headers.host, tls);
@@ -174,6 +188,11 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       answer(response, status, 'Not now.', { ...headers, 'retry-after': '5', connection: 'close' });
       return;
     }
+    if (needsHttps(request)) {
+      redirectToHttps(request, response);
+      return;
+    }
+    if (options.lanAddress !== undefined) response.setHeader(publicAddressHeader, `${originOf('https', options.lanAddress, at.port)}/`);
     if (request.method === 'POST' && request.url === '/mailbox') {
       onMailbox(request, response, address);
       return;
@@ -200,9 +219,8 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     requestTimeout: limits.requestMs,
     keepAliveTimeout: limits.headersMs,
   };
-  const http = options.tls
-    ? createHttpsServer({ ...timeouts, ...options.tls, handshakeTimeout: limits.headersMs }, onRequest)
-    : createHttpServer(timeouts, onRequest);
+  const http = createHttpServer(timeouts, onRequest);
+  const secure = options.tls && addTls(http, options.tls, limits.headersMs);
   http.setTimeout(limits.idleMs);
   http.on('clientError', (error: Error & { readonly code?: string }, socket) => {
     faults.handshakeFailed(error.code, socket instanceof TLSSocket ? socket.servername : undefined);
@@ -272,7 +290,10 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       relays.add(webSocket, { address, host: request.headers.host, topicsOnly });
     });
   };
-  http.on('upgrade', onUpgrade);
+  http.on('upgrade', (request, socket, head) => {
+    if (needsHttps(request)) endWith(socket.on('error', upgradeFailed), '400 Bad Request');
+    else onUpgrade(request, socket, head);
+  });
   // Separate functions: made inside the handler above, they would keep each socket's request in
   // memory.
   const upgradeFailed = (): void => {
@@ -333,6 +354,10 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     stunFailure,
     metrics,
     unref,
+    useCertificate: pair => {
+      secure?.setSecureContext(pair);
+      faults.useCertificate(pair.cert);
+    },
     openInside,
     close,
     hasMailboxes: mailboxes !== undefined,

@@ -10,6 +10,7 @@
 import { readFile, realpath, stat } from 'node:fs/promises';
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
 import { basename, extname, join, sep } from 'node:path';
+import { TLSSocket } from 'node:tls';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import type { OtherServers } from './other-servers.ts';
@@ -74,19 +75,17 @@ function segmentsOf(urlPath: string): string[] | undefined {
 
 export class StaticFiles {
   readonly #distDir: string;
-  readonly #tls: boolean;
   readonly #also: OtherServers;
   readonly #gzipped = new Map<string, Promise<Buffer>>();
   #gzippedBytes = 0;
 
-  constructor(distDir: string, tls: boolean, also: OtherServers) {
+  constructor(distDir: string, also: OtherServers) {
     this.#distDir = distDir;
-    this.#tls = tls;
     this.#also = also;
   }
 
   async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const headers = securityHeaders(request.headers.host, this.#tls, this.#also.sources);
+    const headers = securityHeaders(request.headers.host, request.socket instanceof TLSSocket, this.#also.sources);
     if (request.method !== 'GET' && request.method !== 'HEAD') {
       answer(response, 405, 'Only GET and HEAD are served here.', { ...headers, allow: 'GET, HEAD' });
       return;

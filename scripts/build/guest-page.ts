@@ -1,6 +1,7 @@
 /** Builds the guests' page beside the app: one script and one style sheet, which share nothing with it. */
 import { readdirSync } from 'node:fs';
 import { build, type Plugin } from 'vite';
+import { runsOnIos16 } from './ios-16.ts';
 
 /** `plugins`: what every page of ours is built with. */
 export function guestPageBeside(plugins: readonly Plugin[]): Plugin {
@@ -13,16 +14,15 @@ export function guestPageBeside(plugins: readonly Plugin[]): Plugin {
         this.addWatchFile(`src/guests/${name}`);
     },
     async writeBundle() {
-      const { outDir, target } = this.environment.config.build;
+      const { outDir } = this.environment.config.build;
       await build({
         configFile: false,
         logLevel: 'warn',
         base: './',
         publicDir: false,
-        plugins: [...plugins],
+        plugins: [...plugins, runsOnIos16],
         build: {
           outDir,
-          target,
           emptyOutDir: false,
           modulePreload: false,
           reportCompressedSize: false,

@@ -32,6 +32,8 @@ export const yearPlants = [
   assertionIn('bookings', 0, 'space/services/bookings', '#recordDeciders(): void {'),
   assertionIn('takeover', 0, 'space/services/takeover', '#replacesOriginal(): boolean {'),
   assertionIn('names', 0, 'space/services/names', 'flush(): void {'),
+  plant('seat-without-fence', 0, 'a tab that thaws goes on as the first seat’s member', 'src/space/services/group.ts', ['fence?.around(groupHost) ?? groupHost', 'groupHost']),
+  plant('stall-unnoticed', 0, 'a tab that thaws answers reads before it checks its token', 'src/space/services/seat-fence.ts', ['gapMs <= stallMs', 'true']),
   plant('pointer-moves-early', 17, 'a code leads to the new mailbox before that is filled', HANDOVER, [
     'this.#phase.pointers : new Set()',
     'pointers : pointers',

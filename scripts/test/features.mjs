@@ -50,6 +50,8 @@ export const FEATURES = [
   ['gossip', 'peerloom/gossip', "scripts/package.test.ts its libraries > 'src/gossip/"],
   ['consistency checkers', 'peerloom/consistency', "scripts/package.test.ts its libraries > 'src/consistency/"],
   ['the installed server', 'signaling-server', 'scripts/package.test.ts its commands > peerloom serves the app'],
+  ['frozen tabs', 'space/services', 'src/space/services/first-seat.test.ts'],
+  ['phones on one network, and renewed certificates', 'signaling-server', 'signaling-server/hosting.test.ts'],
   ['several server processes', 'signaling-server/nats', 'signaling-server/nats/nats.test.ts rooms across processes'],
 ];
 

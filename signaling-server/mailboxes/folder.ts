@@ -4,7 +4,7 @@
  * processes can share the folder.
  */
 import { createHash, randomBytes } from 'node:crypto';
-import { link, mkdir, opendir, readdir, readFile, rm, rmdir, stat, utimes } from 'node:fs/promises';
+import { access, constants, link, mkdir, opendir, readdir, readFile, rm, rmdir, stat, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { syncFolder, unlessMissing, writeDurably } from '../../src/space/process/durable-files.ts';
 import { partIdOf, type Part } from '../../src/mailbox/messages.ts';
@@ -45,6 +45,14 @@ export class MailboxFolder {
     await link(drawn, salt).catch(() => undefined);
     await rm(drawn);
     return new MailboxFolder(root, await readFile(salt));
+  }
+
+  /** Rejects if a part could not be stored now. */
+  async probe(): Promise<void> {
+    const file = incoming(this.#root);
+    await mkdir(join(this.#root, 'incoming'), { recursive: true, mode: 0o700 });
+    await access(this.#root, constants.W_OK);
+    await writeFile(file, new Uint8Array(4096)).finally(() => rm(file, { force: true }));
   }
 
   /** Oldest first. */

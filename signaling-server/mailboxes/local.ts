@@ -4,8 +4,8 @@ import { errorMessage } from '../../src/base/errors.ts';
 import { hostNameOf } from '../headers.ts';
 import type { MailboxHost, MailboxParts } from '../server.ts';
 import { Mailboxes } from './mailboxes.ts';
+import { isLoopback } from '../addresses.ts';
 
-const loopback = /^(?:localhost|(?:::ffff:)?127(?:\.\d+){3}|::1|\[::1\])$/i;
 const proxyHeader = /^(?:forwarded|via|x-forwarded-.*|.*-(?:real|client|connecting)-ip)$/;
 
 /**
@@ -18,7 +18,7 @@ export function isLocal(
   httpVersion: string,
 ): boolean {
   const isProxied = httpVersion === '1.0' || Object.keys(headers).some(name => proxyHeader.test(name));
-  return !isProxied && loopback.test(address ?? '') && loopback.test(hostNameOf(headers.host) ?? '');
+  return !isProxied && isLoopback(address) && isLoopback(hostNameOf(headers.host));
 }
 
 /** Undefined if the folder is unusable, as in a read-only clone. The server then runs without mailboxes. */
@@ -35,6 +35,7 @@ export async function openLocalMailboxes(
           await mailboxes.serve(request, response, address);
         else response.writeHead(204).end();
       },
+      health: () => mailboxes.health(),
       close: () => mailboxes.close(),
     };
   } catch (error) {

@@ -28,6 +28,7 @@ import { TokenBuckets } from '../token-buckets.ts';
 import { hashing, MailboxFolder, type StoredPart } from './folder.ts';
 import { deltaOf, digestOf } from '../../src/mailbox/list-delta.ts';
 import { Watchers } from './watchers.ts';
+import type { MailboxHealth } from '../endpoints.ts';
 
 const megabyte = 1024 * 1024;
 const dayMs = 24 * 3_600_000;
@@ -57,13 +58,16 @@ const limitNames: Readonly<Partial<Record<Refusal, string>>> = {
 };
 /** Anybody can cause refusals, so the same line is logged no more often than this. */
 const logEveryMs = 60_000;
+/** Anybody can ask for the server's health, so the disk is asked no more often than this. */
+const probeEveryMs = 1000;
 const refused = (reason: Refusal): Answer => ({ type: 'refused', reason });
 
 /** Reserves bytes of memory and of the caller's rate for the rest of the request. False: over a limit. */
 type Spend = (bytes: number) => boolean;
 
 /** The simulator has one in memory. */
-export interface Folder extends Omit<MailboxFolder, 'sweep'> {
+export interface Folder extends Omit<MailboxFolder, 'sweep' | 'probe'> {
+  probe?(): Promise<void>;
   sweep(expiredMs: number): AsyncIterable<StoredPart[]> | Iterable<StoredPart[]>;
 }
 
@@ -79,6 +83,7 @@ export class Mailboxes implements MailboxHost {
   /** Stored bytes, as of the last sweep and this process's puts since. */
   #used = { all: 0, byPayer: new Map<string, number>() };
   readonly #loggedMs = new Map<string, number>();
+  #probed: { readonly atMs: number; readonly failure: Promise<string | undefined> } | undefined;
   #bufferedBytes = 0;
   #sweeping: NodeJS.Timeout | undefined;
 
@@ -103,6 +108,21 @@ export class Mailboxes implements MailboxHost {
 
   close(): void {
     clearInterval(this.#sweeping);
+  }
+
+  async health(): Promise<MailboxHealth> {
+    const { limits, nowMs } = this.#parts;
+    if (this.#probed === undefined || nowMs() - this.#probed.atMs >= probeEveryMs) this.#probed = { atMs: nowMs(), failure: this.#probe() };
+    return { failure: await this.#probed.failure, bytes: this.#used.all, bytesMax: limits.mailboxMegabytesInAll * megabyte };
+  }
+  async #probe(): Promise<string | undefined> {
+    try {
+      await this.#folder.probe?.();
+      return undefined;
+    } catch (error) {
+      this.#diskFailed(error);
+      return (error as NodeJS.ErrnoException).code ?? 'unknown error';
+    }
   }
 
   async serve(request: IncomingMessage, response: ServerResponse, address: string): Promise<void> {

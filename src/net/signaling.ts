@@ -20,6 +20,8 @@ import { signalingVersion } from './join.ts';
 export const signalingTextBytesMax = signalBytesMax + 1024;
 /** The path of the WebSocket on the server. */
 export const signalingPath = '/signal';
+/** In the answers of a server with `--lan`: where other devices get the app. */
+export const publicAddressHeader = 'peerloom-public-address';
 
 export type ClientMessage =
   /**

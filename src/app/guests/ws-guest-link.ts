@@ -18,10 +18,10 @@ import type { ListedDocument } from '../documents/documents-controller.ts';
 import { appRoot } from '../session/app-root.ts';
 import { frameWords } from '../session/frame-words.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { isLocalOnly } from '../sharing/ws-share.ts';
 import { copyPage, isOutdated } from './page-copy.ts';
 import { statusWords, words } from './words.ts';
 import { wordsFor } from '../documents/guest-words.ts';
+import { findPublicRoot, forOthers, isLocalOnly } from '../session/public-root.ts';
 
 const button = (label: string, run: () => unknown, look = ''): TemplateResult =>
   html`<button type="button" class="button ${look}" @click=${run}>${label}</button>`;
@@ -170,7 +170,7 @@ class WsGuestLink extends LitElement {
 
   #link(link: GuestLink): TemplateResult {
     const { session, service, document } = this;
-    const href = `${appRoot}guest.html#${service.fragmentOf(link)}`;
+    const href = `${forOthers(appRoot)}guest.html#${service.fragmentOf(link)}`;
     const hasChanges = isOutdated(session, link);
     return html`<div class="fields">
         <label
@@ -228,7 +228,7 @@ class WsGuestLink extends LitElement {
 }
 
 export async function showGuestLink(session: SpaceSession, listed: ListedDocument): Promise<void> {
-  const service = await session.guests?.();
+  const [service] = await Promise.all([session.guests?.(), findPublicRoot()]);
   if (service) document.body.append(Object.assign(new WsGuestLink(), { session, service, document: listed }));
 }
 

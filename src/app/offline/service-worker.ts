@@ -58,8 +58,16 @@ async function download(file: AppFile, priority: RequestPriority): Promise<Respo
     priority,
     cache: file.revision === null ? 'default' : 'reload',
   });
+  // Such as a proxy's sign-in, which must not take the app's place in the cache.
+  if (answer.redirected && !isSameFile(file, new URL(answer.url))) return Response.error();
   // Browsers refuse a redirected response for a navigation, and some hosts redirect index.html.
   return answer.redirected ? new Response(answer.body, answer) : answer;
+}
+
+/** Hosts drop `.html` or `index.html`, or have moved the app to another path. */
+function isSameFile({ url }: AppFile, { origin, pathname }: URL): boolean {
+  const short = scope + url.replace(/(?:index)?\.html$/, '');
+  return scope.startsWith(`${origin}/`) && (pathname.endsWith(`/${url}`) || [short, `${short}/`].includes(origin + pathname));
 }
 
 /** Some hosts answer with the page for a file that they do not have. */
@@ -156,12 +164,15 @@ worker.addEventListener('notificationclick', event => {
 
 worker.addEventListener('fetch', event => {
   const { request } = event;
-  const { origin, pathname } = new URL(request.url);
+  const { origin, pathname, search } = new URL(request.url);
   if (request.method !== 'GET' || !(origin + pathname).startsWith(scope)) return;
   const path = (origin + pathname).slice(scope.length);
   const isPage = path === '' || (request.mode === 'navigate' && pagePaths.test(path));
   const file = byPath.get(isPage ? 'index.html' : path);
-  if (file !== undefined) event.respondWith(serveFile(file, event));
+  // An unknown path may be a proxy's sign-in. The query is that of redirects.ts.
+  const asksServer = isPage && (search === '?from-server' || !['', 's', 'index.html'].includes(path));
+  if (file !== undefined && asksServer) event.respondWith(fetch(request).catch(() => serveFile(file, event)));
+  else if (file !== undefined) event.respondWith(serveFile(file, event));
   else if (/^assets\/[^/]+\.woff2$/.test(path)) event.respondWith(serveFont(request, event));
 });
 

@@ -38,7 +38,7 @@ export const bringSpaces: Task = async context => {
   if (!isOwn && !(await confirmOwnBrowser(context))) return;
 
   const notes =
-    parsed.address === '' || parsed.address === appAddress ? [] : [words.bring.elsewhere(parsed.address)];
+    parsed.address === '' || parsed.address === appAddress() ? [] : [words.bring.elsewhere(parsed.address)];
   const say = (text: string): void => show(words.bring.question.title, [text, ...notes].join(' '));
   say(words.bring.searching);
   const file = form.get('backup');

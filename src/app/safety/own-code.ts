@@ -31,7 +31,7 @@ export function watchOwnCode(session: SpaceSession, runtime: SpaceRuntime, besid
     const { delivered, isReader } = runtime.replica;
     const { length } = runtime.replica.text(firstPageIdOf(nobleCrypto, runtime.spaceId));
     if (Math.max(length, delivered.length) < offerAtSize || isReader || document.hidden) later();
-    else (await import('./ws-code-offer.ts')).offerCode(beside, () => keepChoice(offeredKey, ''));
+    else (await import('./code-offer.ts')).offerCode(beside, () => keepChoice(offeredKey, ''));
   };
   const later = (): void => void setTimeout(() => void check().catch(later), offerCheckMs);
   later();

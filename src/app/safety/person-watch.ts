@@ -14,7 +14,7 @@ import { lostHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { OpenSpaces, applyAndSend, applyRecord, spacesTaskLock } from './open-spaces.ts';
 import { words } from './words.ts';
-import { type Notice, noticeBeside } from './ws-code-offer.ts';
+import { type Notice, noticeBeside } from './ws-notice.ts';
 import { inOneTab } from '../../space/runtime/frozen-tabs.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
 

@@ -27,9 +27,10 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { type OpenSpaces, type OpenSpace, applyAndSend, applyRecord } from './open-spaces.ts';
 import { printoutOf } from './printout.ts';
 import { words } from './words.ts';
+import { forOthers } from '../session/public-root.ts';
 
 export const addHref = `${settingsHref}/add/`;
-export const appAddress = appRoot.replace(/^https?:\/\/|\/$/g, '');
+export const appAddress = (): string => forOthers(appRoot).replace(/^https?:\/\/|\/$/g, '');
 
 const fetchWithinMs = 3000;
 
@@ -83,7 +84,7 @@ export const addAnotherDevice: Task = async context => {
       record: await person.pairWith(toHex(key)),
     }),
     onSecret: secret => {
-      const link = appRoot + addHref + secret;
+      const link = forOthers(appRoot) + addHref + secret;
       show(
         words.add.title,
         html`<p>${words.add.scan}</p>
@@ -182,7 +183,7 @@ export const makeCode: Task = async ({ session, spaces, tools, show, report, per
   // It must outrank a code that another device has made meanwhile.
   await fetchRecord(person, AbortSignal.timeout(fetchWithinMs));
   await person.adopt(code);
-  show(words.code.title, printoutOf(formatCode(secret, appAddress, 2), fingerprintOf(code.key), signal));
+  show(words.code.title, printoutOf(formatCode(secret, appAddress(), 2), fingerprintOf(code.key), signal));
   for (const { spaceId, name } of all) report(spaceId, { name, state: words.states.registering });
   void sendRecord(person, signal);
   for (const { spaceId, name } of all) {

@@ -36,6 +36,7 @@ import {
 import { words } from './words.ts';
 import { aborted } from '../../space/runtime/frozen-tabs.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
+import { findPublicRoot } from '../session/public-root.ts';
 import './ws-erase.ts';
 
 const styles = css`
@@ -147,7 +148,7 @@ export class WsSafety extends LitElement {
         await aborted(signal);
         lock?.release();
       });
-      const [person] = await Promise.all([ownPerson(runtime), session.loadMailbox?.()]);
+      const [person] = await Promise.all([ownPerson(runtime), session.loadMailbox?.(), findPublicRoot()]);
       this.person = person;
       await task({
         session,

@@ -4,6 +4,7 @@
  */
 import { queryOf, serverBeside } from '../../net/webrtc/server-addresses.ts';
 import { appRoot } from './app-root.ts';
+import { forOthers } from './public-root.ts';
 
 const setting = document.querySelector<HTMLMetaElement>('meta[name="peerloom-signaling"]');
 const isStatic = setting?.dataset.static !== undefined;
@@ -31,5 +32,5 @@ export function othersAmong(servers: readonly string[]): string[] {
 
 /** The invitation with this fragment. A host of plain files has nothing at `s`. */
 export function linkOf(fragment: string, named?: readonly string[]): string {
-  return `${appRoot}${isStatic ? '' : 's'}${queryOf(othersAmong(pageServers(named)))}#${fragment}`;
+  return `${forOthers(appRoot)}${isStatic ? '' : 's'}${queryOf(othersAmong(pageServers(named)))}#${fragment}`;
 }

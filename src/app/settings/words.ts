@@ -105,7 +105,7 @@ Anyone who has this link can ${isReader ? 'read everything in the space, and cha
   aboutBackup:
     'A backup has every change of this space, but not its attached files: Export saves those. It can be opened only with a member’s recovery code or the link of the space, so keep the link with it. Restoring adds what’s missing and replaces nothing.',
   sevenDays:
-    'Safari deletes this copy if you don’t open Peerloom here for seven days. An app on your home screen or Dock is spared, but has its own storage and starts empty: copy this space’s link from Share, and paste it there under Spaces. A second device or a backup helps, too.',
+    'Safari deletes this copy if you don’t open Peerloom here for seven days. An app on your home screen or Dock is spared, but counts as another device. To stay yourself there, choose Add a device here, and paste its link in that app under Spaces.',
   failed: (reason: string): string => `That didn’t work: ${reason}.`,
   carry: 'Files for people you never meet online. Send them in a message or on a USB stick:',
   forPerson: (name: string, lacks: number | undefined): string =>

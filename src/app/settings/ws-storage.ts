@@ -21,13 +21,7 @@ import { dayOf, spaceNameOf } from './space-name.ts';
 import { storageWords as words, takenSentence } from './words.ts';
 import { styles } from './ws-storage.styles.ts';
 import { errorMessage } from '../../base/errors.ts';
-
-/**
- * Safari deletes what a page has kept after seven days without a visit, unless it is installed
- * (webkit.org/blog/10218). Other browsers on Apple's devices do not say so of themselves.
- */
-const isSafari = (): boolean =>
-  navigator.vendor.startsWith('Apple') && !matchMedia('(display-mode: standalone)').matches;
+import { isSafariTab } from '../session/safari.ts';
 
 type NameOf = (space: string, day: string) => string;
 
@@ -124,7 +118,7 @@ export class WsStorage extends LitElement {
         ${words.used(usedBytes, quotaBytes)}
         <b class=${isProtected ? 'safe' : 'waiting'}>${strong}</b> ${rest}
       </p>
-      ${isProtected || !isSafari() ? nothing : html`<p>${words.sevenDays}</p>`}
+      ${isProtected || !isSafariTab() ? nothing : html`<p>${words.sevenDays}</p>`}
       <meter
         aria-label=${words.meter}
         min="0"

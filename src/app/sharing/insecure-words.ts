@@ -8,6 +8,6 @@ export const words = {
   ],
   here: 'On the computer that runs Peerloom',
   open: ['Open ', '. That address is always secure.'],
-  certificate: 'For everyone else, start it with a certificate',
+  certificate: 'For phones on the same network, start it like this',
   proxy: 'Or put a proxy with a certificate in front of it, such as Caddy',
 } as const;

@@ -24,7 +24,7 @@ export const words = {
   leadsTo: (title: string): string => `Open “${title}” first`,
   otherDevices: 'Works on this computer. Inviting other devices?',
   localOnly:
-    'A “localhost” link only works on this computer. To invite other devices, open Peerloom at an address they can reach and share from there.',
+    'A “localhost” link only works on this computer. To invite phones on this network, start Peerloom with --lan.',
   yourName: 'What should others call you?',
   trouble: 'Trouble connecting?',
   compare: 'Not sure it’s the right space? Both of you should see these words here:',

@@ -30,7 +30,7 @@ export class WsInsecure extends LitElement {
         <h2>${words.here}</h2>
         <p>${open}<a href=${local}>${local}</a>${trusted}</p>
         <h2>${words.certificate}</h2>
-        <pre>npm start -- --tls CERT KEY</pre>
+        <pre>npm start -- --lan</pre>
         <h2>${words.proxy}</h2>
         <pre>
 ${hostname === '' ? 'example.org' : hostname} {

@@ -15,19 +15,9 @@ import { words } from './words.ts';
 import { styles } from './ws-share.styles.ts';
 import { showModal } from '../../ui/back.ts';
 import { canHaveGuests, guestLinkWords, openGuestLink } from '../documents/guest-links.ts';
+import { findPublicRoot, forOthers, isLocalOnly } from '../session/public-root.ts';
 
 const copiedMs = 2500;
-
-/** Whether no other device can open this link, no matter who gets it. */
-export function isLocalOnly(link: string): boolean {
-  const { hostname } = new URL(link);
-  return (
-    hostname === 'localhost' ||
-    hostname.endsWith('.localhost') ||
-    hostname === '[::1]' ||
-    hostname.startsWith('127.')
-  );
-}
 
 @customElement('ws-share')
 export class WsShare extends LitElement {
@@ -60,6 +50,7 @@ export class WsShare extends LitElement {
     // Most people want only the link; if the rest does not load, they still have that.
     preload('withoutServer', 'locks');
     void this.session?.loadMailbox?.().then(() => this.requestUpdate());
+    void findPublicRoot().then(() => this.requestUpdate());
     await this.updateComplete;
     showModal(this.dialog);
     this.input?.focus();
@@ -72,7 +63,8 @@ export class WsShare extends LitElement {
     return isFirst || absence !== undefined || atHome === true || atSettings === true ? undefined : current;
   }
   get #href(): string {
-    return this.leads && this.#document ? `${this.invitation}/${this.#document.documentId}` : this.invitation;
+    const link = forOthers(this.invitation);
+    return this.leads && this.#document ? `${link}/${this.#document.documentId}` : link;
   }
 
   /** Selects the whole link from its end to its beginning, so that the beginning is in view. */

@@ -2,7 +2,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { tell } from '../../ui/tell.ts';
-import { noticeBeside, offerCode } from '../safety/ws-code-offer.ts';
+import { offerCode } from '../safety/code-offer.ts';
+import { noticeBeside } from '../safety/ws-notice.ts';
 import { offerCompaction } from '../safety/ws-compaction-offer.ts';
 import { showSpace } from '../shell.ts';
 import { PlainSession } from '../testing/plain-session.ts';

@@ -24,6 +24,7 @@ import type { WsExport } from '../files/ws-export.ts';
 import type { WsPalette } from './ws-palette.ts';
 import type { WsShortcuts } from './ws-shortcuts.ts';
 import { watchOwnCode } from '../safety/own-code.ts';
+import { watchBrowser } from './browser-notices.ts';
 
 /** Whether the target is a place where people write. */
 function isText(target: EventTarget | undefined): boolean {
@@ -65,8 +66,10 @@ export class WsTools extends LitElement {
   protected override updated(changed: PropertyValues<this>): void {
     if (!changed.has('session')) return;
     void this.session?.loadMailbox?.();
-    if (this.session?.runtime !== undefined) watchOwnCode(this.session, this.session.runtime, this);
-    if (this.session?.runtime !== undefined) watchCompaction(this.session, this);
+    if (this.session?.runtime !== undefined) {
+ watchBrowser(this.session, this.session.runtime, this);
+watchOwnCode(this.session, this.session.runtime, this);
+ watchCompaction(this.session, this);}
     if (this.session !== undefined) watchVault(this.session, words => tell(this, 'remark-made', words));
     this.session?.storage.takeCarried()?.then(
       taken => tell(this, 'remark-made', takenSentence(taken)),

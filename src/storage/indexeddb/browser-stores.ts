@@ -56,6 +56,7 @@ export const browserStores: readonly BrowserStore[] = [
     'peerloom-look',
     'peerloom-notifications',
     'peerloom-people',
+    'peerloom-safari-warned',
     'peerloom person 1',
     'peerloom recovery ',
   ].map(prefix => ({ kind: 'localStorage', prefix, scope: 'device' }) as const),

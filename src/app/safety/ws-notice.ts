@@ -1,11 +1,9 @@
-/** A line under the bar about the person's recovery code or devices, until it is answered. */
+/** A line under the bar about the person's devices or browser, until it is answered. */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { lockIcon } from '../locks/icons.ts';
 import { styles } from '../locks/ws-locks.styles.ts';
-import { settingsHref } from '../session/route.ts';
-import { words } from './words.ts';
 import { setUrgency, type Urgency } from '../status/urgency.ts';
 
 export interface Notice {
@@ -17,8 +15,8 @@ export interface Notice {
   answered(isYes: boolean): void;
 }
 
-@customElement('ws-code-offer')
-class WsCodeOffer extends LitElement {
+@customElement('ws-notice')
+class WsNotice extends LitElement {
   static override styles = [base, styles];
 
   @property({ attribute: false }) notice: Notice | undefined;
@@ -50,24 +48,13 @@ class WsCodeOffer extends LitElement {
 
 /** Returns a function that shows a notice, or none. `beside`: an element of the space's frame. */
 export function noticeBeside(beside: Element): (notice: Notice | undefined) => void {
-  const line = new WsCodeOffer();
+  const line = new WsNotice();
   (beside.getRootNode() as ParentNode).querySelector('.notices')?.append(line);
   return notice => void (line.notice = notice);
 }
 
-export function offerCode(beside: Element, answered: () => void): void {
-  noticeBeside(beside)({
-    ...words.offer,
-    urgency: 'tip',
-    answered: isYes => {
-      answered();
-      if (isYes) location.hash = settingsHref;
-    },
-  });
-}
-
 declare global {
   interface HTMLElementTagNameMap {
-    'ws-code-offer': WsCodeOffer;
+    'ws-notice': WsNotice;
   }
 }

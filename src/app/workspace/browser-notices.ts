@@ -1,0 +1,109 @@
+/** Notices about this browser and its server, whichever space is open. */
+import { Jobs, RecurringJob } from '../../space/runtime/jobs.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
+import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { findRedirect, fromServerHref } from '../offline/redirects.ts';
+import { noticeBeside, type Notice } from '../safety/ws-notice.ts';
+import { findPublicRoot } from '../session/public-root.ts';
+import { settingsHref } from '../session/route.ts';
+import { isSafariTab } from '../session/safari.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+
+const askServerEveryMs = 60_000;
+const safariWarnedKey = 'peerloom-safari-warned';
+
+const words = {
+  'older-version': {
+    title: 'Close the older Peerloom tab of this space.',
+    about: 'It runs an earlier version and isn’t answering, so bookings may wait for it.',
+    yes: 'OK',
+  },
+  'frozen-transaction': {
+    title: 'Close the background tab of this space.',
+    about: 'The browser paused it while it was saving, so this tab can’t save.',
+    yes: 'OK',
+  },
+  elsewhere: {
+    title: 'This server now leads to another address.',
+    about: 'It has moved, or wants you to sign in. Your copy stays here.',
+    no: 'Later',
+    yes: 'Open that address',
+  },
+  'sign-in': {
+    title: 'This server wants you to sign in.',
+    about: 'Your copy stays here meanwhile.',
+    no: 'Later',
+    yes: 'Sign in',
+  },
+  safari: {
+    title: 'Safari deletes this copy after seven days without a visit.',
+    about: 'Add a device, or the app on your home screen, to keep it.',
+    no: 'OK',
+    yes: 'Show me how',
+  },
+};
+
+type Show = (notice: Notice | undefined) => void;
+
+/** `beside`: an element of the space's frame. */
+export function watchBrowser(session: SpaceSession, runtime: SpaceRuntime, beside: Element): void {
+  const jobs = new Jobs(runtime.platform, runtime.stopped);
+  void findPublicRoot();
+  watchOtherTabs(session, runtime, lineBeside(beside));
+  watchRedirects(session, jobs, lineBeside(beside));
+  void jobs.attempt('checking the storage', () => warnOfSafari(lineBeside(beside)));
+}
+
+/** A notice that was answered stays away until another has been due. */
+function lineBeside(beside: Element): Show {
+  let line: Show | undefined;
+  let title: string | undefined;
+  return notice => {
+    if (notice?.title === title) return;
+    title = notice?.title;
+    line ??= noticeBeside(beside);
+    line(notice);
+  };
+}
+
+function watchOtherTabs({ group }: SpaceSession, runtime: SpaceRuntime, show: Show): void {
+  runtime.use({
+    tick: () => show(group.tabInTheWay && { ...words[group.tabInTheWay], urgency: 'urgent', answered: () => undefined }),
+  });
+}
+
+function watchRedirects(session: SpaceSession, jobs: Jobs, show: Show): void {
+  let isOpening = true;
+  const job = new RecurringJob(jobs, 'asking the server for redirects', async () => {
+    const mayLeave = isOpening;
+    isOpening = false;
+    job.runIn(askServerEveryMs);
+    // Without the offline copy, a reload follows redirects by itself.
+    if (document.hidden || !('serviceWorker' in navigator) || navigator.serviceWorker.controller === null) return;
+    const redirect = await findRedirect();
+    if (redirect === undefined) return;
+    if (redirect.type === 'none') show(undefined);
+    else if (redirect.type === 'within' && mayLeave && session.status().keeping.type === 'kept') location.replace(redirect.href + location.hash);
+    else
+      show({
+        ...words[redirect.type === 'sign-in' ? 'sign-in' : 'elsewhere'],
+        urgency: 'urgent',
+        answered: isYes => isYes && open(fromServerHref, '_blank', 'noreferrer'),
+      });
+  });
+  for (const type of ['visibilitychange', 'online']) addEventListener(type, () => void job.run(), { signal: jobs.signal });
+  void job.run();
+}
+
+async function warnOfSafari(show: Show): Promise<void> {
+  if (!isSafariTab() || keptChoice(safariWarnedKey) !== undefined || (await storageManager().persisted())) return;
+  show({
+    ...words.safari,
+    urgency: 'tip',
+    answered: isYes => {
+      keepChoice(safariWarnedKey, '');
+      if (isYes) location.hash = settingsHref;
+    },
+  });
+}

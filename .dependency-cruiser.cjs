@@ -61,6 +61,7 @@ const APP_ORDER = [
   'mailbox',
   'guests',
   'safety',
+  'push',
   'offline',
   // What composes them: the session on a real replica, and the frame around the screens.
   'runtime',
@@ -406,14 +407,15 @@ module.exports = {
     mayImport(
       'guests',
       [
-        src('base', 'mailbox', 'ui'),
-        '^src/(sync/(crypto|locks/(noble-)?curves)|space/web/(aes-gcm|mailbox-http)|workspace/export/safe-href)\\.ts$',
+        src('base', 'mailbox', 'push', 'ui'),
+        '^src/(sync/(crypto|locks/(noble-)?curves)|space/web/(aes-gcm|mailbox-http)|workspace/export/(safe-href|bare-address))\\.ts$',
         LIT,
         npm('fflate'),
       ],
       'A guest is no replica: its page knows mailboxes, and nothing of a space.',
       { pathNot: [TEST, '^src/guests/members/'] },
     ),
+    mayImport('push', [src('base')], 'Bells are made in a page and opened on the server.'),
     mayImport(
       'guests/members',
       [
@@ -467,7 +469,7 @@ module.exports = {
           'storage/indexeddb',
           'space/(runtime|services|tab|web|locks|recovery|backup|reading|codemirror|files|tables|pages)',
         ),
-        src('ui', 'bookings', 'guests', 'workspace/(model|export|text)'),
+        src('ui', 'bookings', 'guests', 'push', 'workspace/(model|export|text)'),
         '^package\\.json$',
         '^src/space/(documents|link|new-secret|until|history/guest/verifier-port)\\.ts$',
         // main.ts hands these to the replica or reads them from it; they are ports and forms, never protocols.
@@ -608,7 +610,7 @@ module.exports = {
       name: 'mailboxes-on-request',
       comment: 'A server without `--mailboxes` loads nothing of them.',
       severity: 'error',
-      from: { path: '^signaling-server/', pathNot: ['^signaling-server/mailboxes/'] },
+      from: { path: '^signaling-server/', pathNot: ['^signaling-server/(mailboxes|push)/', TEST] },
       to: { path: ['^signaling-server/mailboxes/', '^src/mailbox/'], dependencyTypesNot: ['dynamic-import'] },
     },
     {

@@ -20,7 +20,9 @@ const test = base.extend<{ phone: BrowserContext }>({
 
 /** Returns the function that thaws it. `lastAct` runs in the page as it freezes. */
 async function freeze(page: Page, lastAct = ''): Promise<() => Promise<void>> {
-  await page.evaluate(`document.addEventListener('freeze', () => { ${lastAct}; console.log('frozen') }, { once: true })`);
+  await page.evaluate(
+    `document.addEventListener('freeze', () => { ${lastAct}; console.log('frozen') }, { once: true })`,
+  );
   const frozen = page.waitForEvent('console', message => message.text() === 'frozen');
   const session = await page.context().newCDPSession(page);
   await (await page.context().newPage()).bringToFront();
@@ -50,9 +52,15 @@ async function withSheet(phone: BrowserContext, url: string): Promise<Booker> {
   return first;
 }
 
-test('[AGREE35] [AGREE38] two tabs take the vote from each other, and the frozen one keeps its last edit', async ({ phone, server }) => {
+test('[AGREE35] [AGREE38] two tabs take the vote from each other, and the frozen one keeps its last edit', async ({
+  phone,
+  server,
+}) => {
   const first = await withSheet(phone, server.url);
-  const thaw = await freeze(first.page, `peerloom.session.page.write([{ from: 0, to: 0, insert: 'Last words' }])`);
+  const thaw = await freeze(
+    first.page,
+    `peerloom.session.page.write([{ from: 0, to: 0, insert: 'Last words' }])`,
+  );
   const second = await tab(phone, first.page.url());
   await confirms(second, 'Grill');
   await thaw();
@@ -64,41 +72,49 @@ test('[AGREE35] [AGREE38] two tabs take the vote from each other, and the frozen
   expect([...first.writer.errors, ...second.writer.errors]).toEqual([]);
 });
 
-test('[AGREE39] a frozen tab of a7ae960a is named, and closing it helps', { tag: '@slow' }, async ({ phone, startServer }) => {
-  const port = await freePort();
-  // Or the second tab would get the released app from its offline copy.
-  await phone.addInitScript('delete Navigator.prototype.serviceWorker');
-  const released = await createSignalingServer({ distDir: releasedPath('a7ae960a', 'app'), port });
-  const first = await withSheet(phone, `http://localhost:${String(port)}`).finally(() => released.close());
-  await startServer([], port);
-  await freeze(first.page);
-  const second = await tab(phone, first.page.url());
-  await second.book('Grill');
-  const notice = second.page.getByText('Close the older Peerloom tab');
-  await expect(notice).toBeVisible();
-  await expect(second.wish('Grill')).not.toContainText('Confirmed');
-  await first.page.close();
-  await expect(second.wish('Grill')).toContainText('Confirmed');
-  await expect(notice).toBeHidden();
-});
+test(
+  '[AGREE39] a frozen tab of a7ae960a is named, and closing it helps',
+  { tag: '@slow' },
+  async ({ phone, startServer }) => {
+    const port = await freePort();
+    // Or the second tab would get the released app from its offline copy.
+    await phone.addInitScript('delete Navigator.prototype.serviceWorker');
+    const released = await createSignalingServer({ distDir: releasedPath('a7ae960a', 'app'), port });
+    const first = await withSheet(phone, `http://localhost:${String(port)}`).finally(() => released.close());
+    await startServer([], port);
+    await freeze(first.page);
+    const second = await tab(phone, first.page.url());
+    await second.book('Grill');
+    const notice = second.page.getByText('Close the older Peerloom tab');
+    await expect(notice).toBeVisible();
+    await expect(second.wish('Grill')).not.toContainText('Confirmed');
+    await first.page.close();
+    await expect(second.wish('Grill')).toContainText('Confirmed');
+    await expect(notice).toBeHidden();
+  },
+);
 
 // Chromium aborts a frozen tab's transaction that blocks another, so this one is stopped in the debugger.
-test('[AGREE39] a stopped transaction is named in an open tab and in a new one', { tag: '@slow' }, async ({ context, server }) => {
-  const first = await withSheet(context, server.url);
-  const second = await tab(context, first.page.url());
-  await second.decides(1);
-  const session = await context.newCDPSession(first.page);
-  await session.send('Debugger.enable');
-  await first.page.evaluate(`void setTimeout(() => {
+test(
+  '[AGREE39] a stopped transaction is named in an open tab and in a new one',
+  { tag: '@slow' },
+  async ({ context, server }) => {
+    const first = await withSheet(context, server.url);
+    const second = await tab(context, first.page.url());
+    await second.decides(1);
+    const session = await context.newCDPSession(first.page);
+    await session.send('Debugger.enable');
+    await first.page.evaluate(`void setTimeout(() => {
     indexedDB.open('peerloom-space-' + peerloom.session.spaceId).onsuccess = ({ target: { result } }) => {
       result.transaction('agreement', 'readwrite').objectStore('agreement').count().onsuccess = () => { debugger };
     };
   }, 200)`);
-  await expect(second.page.getByText('Close the background tab')).toBeVisible();
-  const third = await context.newPage();
-  await third.goto(first.page.url());
-  await expect(third.getByText('Switch to that tab once, or close it')).toBeVisible();
-  await first.page.close();
-  await confirms(second, 'Grill');
-  await expect(third.getByRole('button', { name: 'Book Tent' })).toBeVisible();
-});
+    await expect(second.page.getByText('Close the background tab')).toBeVisible();
+    const third = await context.newPage();
+    await third.goto(first.page.url());
+    await expect(third.getByText('Switch to that tab once, or close it')).toBeVisible();
+    await first.page.close();
+    await confirms(second, 'Grill');
+    await expect(third.getByRole('button', { name: 'Book Tent' })).toBeVisible();
+  },
+);

@@ -14,7 +14,12 @@ import { freePort } from './server.ts';
 import { expect, needs, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-const phone = { viewport: { width: 390, height: 760 }, isMobile: true, hasTouch: true, ignoreHTTPSErrors: true };
+const phone = {
+  viewport: { width: 390, height: 760 },
+  isMobile: true,
+  hasTouch: true,
+  ignoreHTTPSErrors: true,
+};
 let project: Awaited<ReturnType<typeof packedProject>>;
 let running: ChildProcess | undefined;
 
@@ -28,7 +33,10 @@ test.afterAll(() => rmSync(project.folder, { recursive: true, force: true }));
 async function peerloom(port: number, ...args: string[]): Promise<string> {
   if (running?.kill('SIGKILL') === true) await once(running, 'exit');
   const env = { ...process.env, HOME: project.folder, PORT: String(port) };
-  running = spawn(join(project.root, 'node_modules/.bin/peerloom'), args, { env, stdio: ['ignore', 'pipe', 'inherit'] });
+  running = spawn(join(project.root, 'node_modules/.bin/peerloom'), args, {
+    env,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   return String(await once(running.stdout!, 'data'));
 }
 
@@ -63,7 +71,9 @@ async function phoneJoinsAndBooks(ana: Writer, browser: Browser, origin: string)
   await expect(page.getByRole('textbox', { name: 'Link for the new device' })).toHaveValue(atOrigin);
 }
 
-test('a space from localhost stays with --lan, and a phone in another network namespace joins and books', async ({ browser }) => {
+test('a space from localhost stays with --lan, and a phone in another network namespace joins and books', async ({
+  browser,
+}) => {
   const without = whyNoCables();
   test.skip(without !== undefined, without);
   const cables = new Cables();
@@ -71,12 +81,18 @@ test('a space from localhost stays with --lan, and a phone in another network na
     const port = await freePort();
     const origin = `https://${cables.address}:${String(port)}`;
     expect(await peerloom(port)).toMatch(/--lan[^]*Mailboxes are off/);
-    const ana = await Writer.open(await browser.newContext({ serviceWorkers: 'allow' }), `http://localhost:${String(port)}`, 'Ana');
+    const ana = await Writer.open(
+      await browser.newContext({ serviceWorkers: 'allow' }),
+      `http://localhost:${String(port)}`,
+      'Ana',
+    );
     await ana.type('Club');
     await ana.page.waitForFunction(() => navigator.serviceWorker.controller !== null);
     const printed = await peerloom(port, '--lan', '--host', cables.address);
     expect(printed).toContain(origin);
-    expect(await peerloom(port, '--lan', '--host', cables.address)).toContain(/(?:\w\w:){31}/.exec(printed)![0]);
+    expect(await peerloom(port, '--lan', '--host', cables.address)).toContain(
+      /(?:\w\w:){31}/.exec(printed)![0],
+    );
     await ana.page.reload();
     await phoneJoinsAndBooks(ana, (await cables.host(origin)).browser, origin);
   } finally {
@@ -84,21 +100,28 @@ test('a space from localhost stays with --lan, and a phone in another network na
   }
 });
 
-test('the public recipe’s unit is valid, and its command works behind its Caddyfile', { tag: '@slow' }, async ({ browser }) => {
-  needs('caddy', 'systemd');
-  const unit = join(project.root, 'node_modules/peerloom/examples/hosting/public/peerloom.service');
-  expect(spawnSync('systemd-analyze', ['verify', unit], { encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' });
-  const args = /^ExecStart=.* peerloom (.*)/m.exec(readFileSync(unit, 'utf8'))![1]!;
-  const port = await freePort();
-  await peerloom(port, ...args.replace(/\$\{STATE_DIRECTORY\}/, project.folder).split(' '));
-  const proxy = await Proxy.start('caddy', { behind: port, example: 'public/Caddyfile' });
-  try {
-    const context = await browser.newContext({ ignoreHTTPSErrors: true });
-    await expect(async () => expect(await context.request.get(`${proxy.url}/readyz`)).toBeOK()).toPass();
-    const ana = await Writer.open(context, proxy.url, 'Ana');
-    await ana.type('Club');
-    await phoneJoinsAndBooks(ana, browser, proxy.url);
-  } finally {
-    await proxy.stop();
-  }
-});
+test(
+  'the public recipe’s unit is valid, and its command works behind its Caddyfile',
+  { tag: '@slow' },
+  async ({ browser }) => {
+    needs('caddy', 'systemd');
+    const unit = join(project.root, 'node_modules/peerloom/examples/hosting/public/peerloom.service');
+    expect(spawnSync('systemd-analyze', ['verify', unit], { encoding: 'utf8' })).toMatchObject({
+      status: 0,
+      stderr: '',
+    });
+    const args = /^ExecStart=.* peerloom (.*)/m.exec(readFileSync(unit, 'utf8'))![1]!;
+    const port = await freePort();
+    await peerloom(port, ...args.replace(/\$\{STATE_DIRECTORY\}/, project.folder).split(' '));
+    const proxy = await Proxy.start('caddy', { behind: port, example: 'public/Caddyfile' });
+    try {
+      const context = await browser.newContext({ ignoreHTTPSErrors: true });
+      await expect(async () => expect(await context.request.get(`${proxy.url}/readyz`)).toBeOK()).toPass();
+      const ana = await Writer.open(context, proxy.url, 'Ana');
+      await ana.type('Club');
+      await phoneJoinsAndBooks(ana, browser, proxy.url);
+    } finally {
+      await proxy.stop();
+    }
+  },
+);

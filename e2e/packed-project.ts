@@ -19,15 +19,26 @@ const compilerOptions = {
   noEmit: true,
 };
 
-const serverFiles = ['dist', 'dist-node', 'signaling-server/peerloom.mjs', 'scripts/with-npm.mjs', 'examples/hosting'];
+const serverFiles = [
+  'dist',
+  'dist-node',
+  'signaling-server/peerloom.mjs',
+  'scripts/with-npm.mjs',
+  'examples/hosting',
+];
 
 /** Copies any `example` into a new folder. `packages` are linked from this checkout, so no network is needed. */
-export async function packedProject(example: string | undefined, packages: readonly string[], { withServer = false } = {}) {
+export async function packedProject(
+  example: string | undefined,
+  packages: readonly string[],
+  { withServer = false } = {},
+) {
   const folder = mkdtempSync(join(tmpdir(), 'peerloom-project-'));
   const [packed, root] = [join(folder, 'packed'), join(folder, 'project')];
   await copyOrBuild(join(packed, 'dist-lib'), () => buildLibraries(packed));
   cpSync(join(ROOT, 'package.json'), join(packed, 'package.json'));
-  for (const path of withServer ? serverFiles : []) cpSync(join(ROOT, path), join(packed, path), { recursive: true });
+  for (const path of withServer ? serverFiles : [])
+    cpSync(join(ROOT, path), join(packed, path), { recursive: true });
   const npm = (args: string, cwd: string): string =>
     execSync(`npm ${args} --ignore-scripts --loglevel=error`, {
       cwd,

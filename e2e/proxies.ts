@@ -53,7 +53,10 @@ export class Proxy {
     );
     const site = change(example).replace('127.0.0.1:8080', `127.0.0.1:${String(behind)}`);
     const file = join(folder, 'config');
-    await writeFile(file, name === 'nginx' && certificate ? forNginx(site, port, certificate) : forCaddy(site, port, certificate));
+    await writeFile(
+      file,
+      name === 'nginx' && certificate ? forNginx(site, port, certificate) : forCaddy(site, port, certificate),
+    );
     const args =
       name === 'nginx'
         ? ['-p', folder, '-c', file, '-e', 'stderr']

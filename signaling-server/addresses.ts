@@ -63,7 +63,8 @@ function ipv6Bytes(address: string): Uint8Array {
 const word = (high = '0', low = '0'): string => (Number(high) * 256 + Number(low)).toString(16);
 
 /** `host`: a name or an address. */
-export const isLoopback = (host = ''): boolean => /^(?:localhost|(?:::ffff:)?127(?:\.\d+){3}|::1|\[::1\])$/i.test(host);
+export const isLoopback = (host = ''): boolean =>
+  /^(?:localhost|(?:::ffff:)?127(?:\.\d+){3}|::1|\[::1\])$/i.test(host);
 
 export const originOf = (scheme: string, address: string, port: number): string =>
   `${scheme}://${address.includes(':') ? `[${address}]` : address}:${String(port)}`;

@@ -33,8 +33,10 @@ export const isVitalsPath = (path = ''): boolean => ['/healthz', '/readyz', '/me
 export function answerVitals(path: string | undefined, response: ServerResponse, vitals: Vitals): void {
   const { metrics, ...counts } = vitals;
   const ok = vitals.mailboxes?.failure === undefined;
-  if (path === '/healthz') send(response, 200, 'application/json', `${JSON.stringify({ ok, ...counts, counters: metrics })}\n`);
-  else if (path === '/metrics') send(response, 200, 'text/plain; version=0.0.4; charset=utf-8', metricsOf(vitals));
+  if (path === '/healthz')
+    send(response, 200, 'application/json', `${JSON.stringify({ ok, ...counts, counters: metrics })}\n`);
+  else if (path === '/metrics')
+    send(response, 200, 'text/plain; version=0.0.4; charset=utf-8', metricsOf(vitals));
   else {
     const problem = whyNotReady(vitals);
     send(response, problem === undefined ? 200 : 503, 'text/plain; charset=utf-8', `${problem ?? 'ready'}\n`);
@@ -46,7 +48,16 @@ function whyNotReady({ draining, mailboxes }: Vitals): string | undefined {
   return mailboxes?.failure && `the mailbox folder is unusable: ${mailboxes.failure}`;
 }
 
-function metricsOf({ rooms, topics, sockets, connections, draining, nats, mailboxes, metrics }: Vitals): string {
+function metricsOf({
+  rooms,
+  topics,
+  sockets,
+  connections,
+  draining,
+  nats,
+  mailboxes,
+  metrics,
+}: Vitals): string {
   const gauge = (name: string, help: string, value: number): Iterable<string> =>
     metric(name, 'gauge', help, [['', value]]);
   const lines = [
@@ -64,7 +75,11 @@ function metricsOf({ rooms, topics, sockets, connections, draining, nats, mailbo
     lines.push(
       ...gauge('mailbox_bytes', 'Size of the mailbox folder, as the limits count it.', mailboxes.bytes),
       ...gauge('mailbox_limit_bytes', 'The limit of all mailboxes.', mailboxes.bytesMax),
-      ...gauge('mailbox_usable', '1 while the mailbox folder can be written.', mailboxes.failure === undefined ? 1 : 0),
+      ...gauge(
+        'mailbox_usable',
+        '1 while the mailbox folder can be written.',
+        mailboxes.failure === undefined ? 1 : 0,
+      ),
     );
   return `${lines.join('\n')}\n`;
 }

@@ -12,31 +12,57 @@ export interface Lan {
   readonly tls: KeyPair;
 }
 
-const virtualInterface = /^(?:docker|br-|bridge|veth|virbr|vmnet|vmware|vbox|virtualbox|u?tun|tap|wg|tailscale|zt)/i;
+const virtualInterface =
+  /^(?:docker|br-|bridge|veth|virbr|vmnet|vmware|vbox|virtualbox|u?tun|tap|wg|tailscale|zt)/i;
 
 /** The likeliest way to a phone first. Only IPv4: nobody types a link with an IPv6 address. */
 export function lanAddresses(interfaces = networkInterfaces()): string[] {
   return Object.entries(interfaces)
-    .flatMap(([name, addresses = []]) => addresses.map(one => ({ ...one, isUnlikely: virtualInterface.test(name) || one.address.startsWith('169.254.') })))
+    .flatMap(([name, addresses = []]) =>
+      addresses.map(one => ({
+        ...one,
+        isUnlikely: virtualInterface.test(name) || one.address.startsWith('169.254.'),
+      })),
+    )
     .filter(({ family, internal }) => family === 'IPv4' && !internal)
     .sort((a, b) => Number(a.isUnlikely) - Number(b.isUnlikely))
     .map(({ address }) => address);
 }
 
-export const isEverywhere = (host: string | undefined): host is '0.0.0.0' | '::' | undefined => host === undefined || host === '0.0.0.0' || host === '::';
+export const isEverywhere = (host: string | undefined): host is '0.0.0.0' | '::' | undefined =>
+  host === undefined || host === '0.0.0.0' || host === '::';
 
-export async function greeting(server: SignalingServer, options: ServerOptions, lan: Lan | undefined): Promise<string> {
-  const lines = ['Peerloom is ready.', '', ...(lan ? await lanLines(server, lan) : addressLines(server, options)), '', mailboxLine(server, options)];
-  if (server.stunFailure !== undefined) lines.push('', `STUN is off: UDP port ${server.port} isn’t available (${server.stunFailure}).`);
+export async function greeting(
+  server: SignalingServer,
+  options: ServerOptions,
+  lan: Lan | undefined,
+): Promise<string> {
+  const lines = [
+    'Peerloom is ready.',
+    '',
+    ...(lan ? await lanLines(server, lan) : addressLines(server, options)),
+    '',
+    mailboxLine(server, options),
+  ];
+  if (server.stunFailure !== undefined)
+    lines.push('', `STUN is off: UDP port ${server.port} isn’t available (${server.stunFailure}).`);
   return [...lines, '', 'Stop it with Ctrl+C.'].join('\n');
 }
 
 function addressLines({ tls, port }: SignalingServer, { host, trustedHops }: ServerOptions): string[] {
   const at = (address: string): string => originOf(tls ? 'https' : 'http', address, port);
   if (!isEverywhere(host)) return [`  On this computer:  ${at(host)}`];
-  const lines = [`  On this computer:  ${at('localhost')}`, ...lanAddresses().map(address => `  On this network:   ${at(address)}`)];
+  const lines = [
+    `  On this computer:  ${at('localhost')}`,
+    ...lanAddresses().map(address => `  On this network:   ${at(address)}`),
+  ];
   if (tls || trustedHops > 0) return lines;
-  return [...lines, '', 'Other devices need https. To try it with phones on this network:', `  ${command} --lan`];
+  return [
+    ...lines,
+    '',
+    'Other devices need https. To try it with phones on this network:',
+    `  ${command} --lan`,
+  ];
 }
 
 async function lanLines({ port }: SignalingServer, { address, tls }: Lan): Promise<string[]> {
@@ -55,11 +81,16 @@ async function lanLines({ port }: SignalingServer, { address, tls }: Lan): Promi
     `  ${new X509Certificate(tls.cert).fingerprint256}`,
     'Phones’ copies depend on this address: if it changes, they need a new invitation.',
     'Loading the app offline needs a trusted certificate (docs/hosting.md).',
-    ...(others.length === 0 ? [] : [`If phones can’t connect, add --host and another address of this computer: ${others.join(', ')}.`]),
+    ...(others.length === 0
+      ? []
+      : [`If phones can’t connect, add --host and another address of this computer: ${others.join(', ')}.`]),
   ];
 }
 
-function mailboxLine({ hasMailboxes }: SignalingServer, { mailboxDir, areMailboxesLocal }: ServerOptions): string {
+function mailboxLine(
+  { hasMailboxes }: SignalingServer,
+  { mailboxDir, areMailboxesLocal }: ServerOptions,
+): string {
   if (mailboxDir === undefined || !hasMailboxes)
     return 'Mailboxes are off: people must be online together, and there are no guest links. --mailboxes DIR turns them on.';
   return areMailboxesLocal

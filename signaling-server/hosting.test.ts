@@ -42,29 +42,45 @@ test('--lan reuses its certificate until it is about to expire, and keeps the ke
 });
 
 test('--lan offers small mailboxes unless another option decides', () => {
-  expect(optionsOf('--lan', '--data', 'd')).toMatchObject({ mailboxDir: join('d', 'mailboxes'), limits: { mailboxMegabytesInAll: 128 } });
+  expect(optionsOf('--lan', '--data', 'd')).toMatchObject({
+    mailboxDir: join('d', 'mailboxes'),
+    limits: { mailboxMegabytesInAll: 128 },
+  });
   expect(optionsOf('--no-mailboxes', '--lan').mailboxDir).toBeUndefined();
   expect(optionsOf('--lan', '--mailboxes', 'm').limits).toEqual({});
 });
 
 test('--lan prefers the Wi-Fi to a container’s bridge', () => {
-  const at = (address: string) => [{ address, family: 'IPv4' as const, internal: false, netmask: '', mac: '', cidr: null }];
+  const at = (address: string) => [
+    { address, family: 'IPv4' as const, internal: false, netmask: '', mac: '', cidr: null },
+  ];
   expect(lanAddresses({ docker0: at('bridge'), wlan0: at('wifi') })).toEqual(['wifi', 'bridge']);
 });
 
 test('with --lan, localhost keeps plain http and learns the phones’ address', async () => {
   const server = await harness.started({ tls, lanAddress: '127.0.0.2' });
-  expect((await ask(server, '/')).headers[publicAddressHeader]).toBe(`https://127.0.0.2:${String(server.port)}/`);
+  expect((await ask(server, '/')).headers[publicAddressHeader]).toBe(
+    `https://127.0.0.2:${String(server.port)}/`,
+  );
   await harness.connected(server);
   expect((await ask(server, '/', { headers: { host: 'laptop.test' } })).status).toBe(307);
   const printed = await greeting(server, optionsOf('--lan'), { address: '127.0.0.2', tls });
-  for (const words of [fingerprintOf(tls), '█', 'will warn', 'depend on this address', 'trusted certificate', '--mailboxes DIR turns them on'])
+  for (const words of [
+    fingerprintOf(tls),
+    '█',
+    'will warn',
+    'depend on this address',
+    'trusted certificate',
+    '--mailboxes DIR turns them on',
+  ])
     expect(printed).toContain(words);
 });
 
 test('with --tls, plain http is redirected but for health checks, and a silent connection is ended', async () => {
   const server = await harness.started({ tls, limits: { headersMs: 1000 } });
-  expect((await ask(server, '/s?a=b', { headers: { host: 'club.test:8' } })).headers.location).toBe('https://club.test:8/s?a=b');
+  expect((await ask(server, '/s?a=b', { headers: { host: 'club.test:8' } })).headers.location).toBe(
+    'https://club.test:8/s?a=b',
+  );
   expect((await ask(server, '/', { headers: { host: 'a/b' } })).status).toBe(400);
   expect((await ask(server, '/readyz')).status).toBe(200);
   await expect(harness.connected(server)).rejects.toThrow('400');
@@ -91,7 +107,8 @@ test('a renewed pair is used, and a half-written or expired one is reported once
   const expired = await lanCertificate(folder, 'expired.test');
   vi.useRealTimers();
   const renewed = await lanCertificate(folder, 'renewed.test');
-  for (const pair of [{ ...renewed, key: tls.key }, { ...renewed, cert: '' }, expired]) expect(await servedAfter(pair)).toBe(fingerprintOf(tls));
+  for (const pair of [{ ...renewed, key: tls.key }, { ...renewed, cert: '' }, expired])
+    expect(await servedAfter(pair)).toBe(fingerprintOf(tls));
   expect(await servedAfter(renewed)).toBe(fingerprintOf(renewed));
   expect(warn).toHaveBeenCalledTimes(3);
 });
@@ -99,7 +116,9 @@ test('a renewed pair is used, and a half-written or expired one is reported once
 test('health checks notice an unusable mailbox folder and its repair, and metrics show its size', async () => {
   const root = join(folder, 'mailboxes');
   let nowMs = 0;
-  const server = await harness.started({ openMailboxes: parts => Mailboxes.open(root, { ...parts, nowMs: () => (nowMs += 1000) }) });
+  const server = await harness.started({
+    openMailboxes: parts => Mailboxes.open(root, { ...parts, nowMs: () => (nowMs += 1000) }),
+  });
   const textOf = async (path: string) => (await ask(server, path)).body.toString();
   await new Uploader(server.port, new Uint8Array(32)).put(new Uint8Array(5000));
   expect(await textOf('/metrics')).toMatch(/_mailbox_bytes 5\d{4}\n/);

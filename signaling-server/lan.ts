@@ -15,7 +15,11 @@ const renewedDaysAhead = 30;
 export async function lanCertificate(folder: string, address: string): Promise<KeyPair> {
   const file = join(folder, `${address.replaceAll(':', '-')}.pem`);
   const stored = readKeyPair(file, file);
-  if (stored.ok && Date.parse(new X509Certificate(stored.value.cert).validTo) > Date.now() + renewedDaysAhead * dayMs) return stored.value;
+  if (
+    stored.ok &&
+    Date.parse(new X509Certificate(stored.value.cert).validTo) > Date.now() + renewedDaysAhead * dayMs
+  )
+    return stored.value;
   const { generate } = await import('selfsigned');
   const made = await generate([{ name: 'commonName', value: 'Peerloom' }], {
     keyType: 'ec',
@@ -26,7 +30,10 @@ export async function lanCertificate(folder: string, address: string): Promise<K
     extensions: [
       { name: 'basicConstraints', cA: false },
       { name: 'extKeyUsage', serverAuth: true },
-      { name: 'subjectAltName', altNames: [isIP(address) ? { type: 7, ip: address } : { type: 2, value: address }] },
+      {
+        name: 'subjectAltName',
+        altNames: [isIP(address) ? { type: 7, ip: address } : { type: 2, value: address }],
+      },
     ],
   });
   await mkdir(folder, { recursive: true, mode: 0o700 });

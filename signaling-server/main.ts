@@ -79,6 +79,7 @@ async function main(): Promise<void> {
       limits,
       ...(await clusterOf(read.value)),
       ...mailboxesOf(read.value),
+      ...pushOf(read.value),
       // With --lan, the host is the address for phones, and localhost is served too.
       ...(host && (!lan || isLoopback(host)) ? { host } : {}),
       ...(tls ? { tls } : {}),
@@ -141,6 +142,25 @@ function mailboxesOf({
   };
 }
 
+/** What `--push` asks for. */
+function pushOf({
+  mailboxDir,
+  pushContact: contact,
+}: ServerOptions): Pick<SignalingServerOptions, 'openPush'> {
+  if (mailboxDir === undefined || contact === undefined) return {};
+  return {
+    openPush: async parts => {
+      const { Ringer } = await import('./push/ringer.ts');
+      return Ringer.open(mailboxDir, { ...parts, contact }).catch((cause: unknown) => {
+        throw new OptionUnusable(
+          `--push: can’t use push-keys.json in ${mailboxDir}. If it is damaged, delete it.`,
+          { cause },
+        );
+      });
+    },
+  };
+}
+
 /** What `--static` asks for. */
 async function writeApp(folder: string, { also }: ServerOptions): Promise<void> {
   try {
@@ -172,11 +192,17 @@ async function keepSpaces(server: SignalingServer, { keep: links, dataDir, files
 /** What `--lan` asks for. */
 async function lanOf({ host, tls, dataDir }: ServerOptions): Promise<Lan> {
   const address = isEverywhere(host) ? lanAddresses()[0] : host;
-  if (address === undefined) throw new OptionUnusable('--lan: this computer is in no network. Connect it to the phones’ Wi-Fi.');
+  if (address === undefined)
+    throw new OptionUnusable('--lan: this computer is in no network. Connect it to the phones’ Wi-Fi.');
   const folder = join(dataDir, 'certificates');
-  const pair = tls ?? (await lanCertificate(folder, address).catch((cause: unknown) => {
-    throw new OptionUnusable(`--lan: can’t keep a certificate in ${folder}: ${errorMessage(cause)}. --data DIR names another folder.`, { cause });
-  }));
+  const pair =
+    tls ??
+    (await lanCertificate(folder, address).catch((cause: unknown) => {
+      throw new OptionUnusable(
+        `--lan: can’t keep a certificate in ${folder}: ${errorMessage(cause)}. --data DIR names another folder.`,
+        { cause },
+      );
+    }));
   return { address, tls: pair };
 }
 

@@ -17,6 +17,7 @@ import { defaultLimits } from './limits.mjs';
  * @property {string} [host]
  * @property {{ readonly cert: string; readonly key: string }} [tls] PEM texts, read from the files that were named.
  * @property {readonly [cert: string, key: string]} [tlsFiles]
+ * @property {string} [pushContact] A `mailto:` address.
  * @property {true} [lan]
  * @property {readonly string[]} origins
  * @property {number} trustedHops
@@ -57,6 +58,8 @@ To test a node of a distributed systems course instead, see peerloom check --hel
   --mailboxes DIR         offer mailboxes, in this folder: encrypted changes wait there for people who aren't
                           online together. You can't read them. Each space switches its own on, in Share
   --no-mailboxes          offer no mailboxes. Without options, a clone offers small ones to this computer only
+  --push mailto:ADDRESS   experimental: notify members whose tabs are closed, through their browsers' push
+                          services, which get this address. It needs mailboxes
   --keep LINK             keep a copy of this space here, so that people get changes while nobody else is
                           online; repeat it for more spaces. Anyone who can read the link can read the space
   --data DIR              the folder for these copies and for --lan; .peerloom in your home folder by default
@@ -94,6 +97,7 @@ const inEnvironment = {
   static: 'value',
   mailboxes: 'value',
   'trusted-hops': 'value',
+  push: 'value',
   lan: 'flag',
   'no-stun': 'flag',
   'no-y-webrtc': 'flag',
@@ -215,6 +219,10 @@ export function readOptions(args, env) {
       if (!pair.ok) return pair;
       value.tls = pair.value;
       value.tlsFiles = [certFile, keyFile];
+    } else if (flag === '--push') {
+      value.pushContact = left.shift() ?? '';
+      if (!/^mailto:[^\s@]+@[^\s@]+$/.test(value.pushContact))
+        return refuse('--push needs your address, such as mailto:ana@example.org.');
     } else if (flag === '--lan') {
       value.lan = true;
     } else if (flag === '--origin') {
@@ -277,6 +285,8 @@ export function readOptions(args, env) {
     value.mailboxDir = env[localMailboxesVariable] || join(value.dataDir, 'mailboxes');
     value.limits = { ...localMailboxLimits, ...value.limits };
   }
+  if (value.pushContact !== undefined && value.mailboxDir === undefined)
+    return refuse('--push needs --mailboxes DIR.');
   return { ok: true, value };
 }
 
@@ -348,7 +358,9 @@ function whyUnfit(tls) {
   try {
     createSecureContext(tls);
     // OpenSSL accepts a key of another algorithm, and then fails every handshake.
-    return new X509Certificate(tls.cert).checkPrivateKey(createPrivateKey(tls.key)) ? undefined : 'the key is of another certificate';
+    return new X509Certificate(tls.cert).checkPrivateKey(createPrivateKey(tls.key))
+      ? undefined
+      : 'the key is of another certificate';
   } catch (error) {
     return error instanceof Error ? error.message : String(error);
   }

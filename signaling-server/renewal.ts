@@ -17,7 +17,8 @@ export function renewalOf(
     const read = readKeyPair(...files);
     const isSame = read.ok && read.value.cert === inUse.cert;
     const problem = read.ok ? whyOutOfDate(read.value, files[0]) : read.reason;
-    if (!isSame && problem !== undefined && problem !== reported) warn(`${problem} The earlier certificate stays in use.`);
+    if (!isSame && problem !== undefined && problem !== reported)
+      warn(`${problem} The earlier certificate stays in use.`);
     reported = problem;
     if (!read.ok || isSame || problem !== undefined) return;
     inUse = read.value;

@@ -7,6 +7,7 @@
  *     GET /healthz, /readyz, /metrics     how it is doing (endpoints.ts)
  *     GET /signal                         WebSocket upgrade: the relay (relay.ts, rooms.ts)
  *     POST /mailbox                       sealed parts, if the host offers that (mailboxes/)
+ *     GET, POST /ring                     push notifications, if the host offers that (push/)
  *     GET any other path, as WebSocket    y-webrtc's protocol (y-webrtc/)
  *     GET anything                        the app (static.ts)
  *     UDP, the same port                  STUN (stun.ts)
@@ -73,6 +74,8 @@ export interface SignalingServerOptions {
   readonly createCluster?: (parts: ClusterParts) => Cluster;
   /** Keeps mailboxes (mailboxes/mailboxes.ts). */
   readonly openMailboxes?: (parts: MailboxParts) => Promise<MailboxHost | undefined>;
+  /** Forwards push notifications (push/ringer.ts). */
+  readonly openPush?: (parts: MailboxParts) => Promise<PushHost>;
   /** Hears what is wrong in front of the server, as sentences for its operator. */
   readonly warn?: (line: string) => void;
   /** Changes to the table of limits. */
@@ -110,6 +113,8 @@ export interface MailboxHost {
   health(): Promise<MailboxHealth>;
   close(): void;
 }
+
+export type PushHost = Pick<MailboxHost, 'serve'>;
 
 export interface SignalingServer {
   readonly hasMailboxes: boolean;
@@ -150,6 +155,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const parts = { rooms, topics, frames, metrics, limits, nowMs };
   const cluster = options.createCluster?.(parts);
   const mailboxes = await options.openMailboxes?.({ ...parts, warn: options.warn, bus: cluster?.bus });
+  const push = await options.openPush?.(parts);
   const faults = new HostingFaults({
     trustedHops,
     admission,
@@ -161,7 +167,9 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   let draining = false;
 
   const needsHttps = ({ socket, headers }: IncomingMessage): boolean =>
-    tls && !(socket instanceof TLSSocket) && !(options.lanAddress !== undefined && isLoopback(hostNameOf(headers.host)));
+    tls &&
+    !(socket instanceof TLSSocket) &&
+    !(options.lanAddress !== undefined && isLoopback(hostNameOf(headers.host)));
   const onVitals = async (request: IncomingMessage, response: ServerResponse): Promise<void> =>
     answerVitals(request.url, response, {
       mailboxes: await mailboxes?.health(),
@@ -192,9 +200,14 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       redirectToHttps(request, response);
       return;
     }
-    if (options.lanAddress !== undefined) response.setHeader(publicAddressHeader, `${originOf('https', options.lanAddress, at.port)}/`);
+    if (options.lanAddress !== undefined)
+      response.setHeader(publicAddressHeader, `${originOf('https', options.lanAddress, at.port)}/`);
     if (request.method === 'POST' && request.url === '/mailbox') {
-      onMailbox(request, response, address);
+      onOffer(mailboxes, request, response, address);
+      return;
+    }
+    if (request.url === '/ring') {
+      onOffer(push, request, response, address);
       return;
     }
     if (faults.request(request, response, address)) return;
@@ -204,11 +217,16 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       else answer(response, 500, 'Something went wrong here.', headers);
     });
   };
-  /** Every page asks once, so a server without mailboxes says so without an error. */
-  const onMailbox = (request: IncomingMessage, response: ServerResponse, address: string): void => {
+  /** Pages ask to find out, so a server without this offer says so without an error. */
+  const onOffer = (
+    offer: PushHost | undefined,
+    request: IncomingMessage,
+    response: ServerResponse,
+    address: string,
+  ): void => {
     const isWelcome = admission.isWelcome(request.headers.origin, request.headers.host);
     response.setHeader('access-control-allow-origin', '*').setHeader('cache-control', 'no-store');
-    if (mailboxes !== undefined && isWelcome) void mailboxes.serve(request, response, address);
+    if (offer !== undefined && isWelcome) void offer.serve(request, response, address);
     else response.writeHead(204).end();
   };
   const timeouts = {
@@ -315,7 +333,8 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   );
 
   const inside = createHttpServer(timeouts, (request, response) => {
-    if (request.method === 'POST' && request.url === '/mailbox') onMailbox(request, response, '127.0.0.1');
+    if (request.method === 'POST' && request.url === '/mailbox')
+      onOffer(mailboxes, request, response, '127.0.0.1');
     else response.writeHead(404).end();
   });
   inside.on('upgrade', onUpgrade);

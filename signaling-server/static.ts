@@ -85,7 +85,11 @@ export class StaticFiles {
   }
 
   async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const headers = securityHeaders(request.headers.host, request.socket instanceof TLSSocket, this.#also.sources);
+    const headers = securityHeaders(
+      request.headers.host,
+      request.socket instanceof TLSSocket,
+      this.#also.sources,
+    );
     if (request.method !== 'GET' && request.method !== 'HEAD') {
       answer(response, 405, 'Only GET and HEAD are served here.', { ...headers, allow: 'GET, HEAD' });
       return;

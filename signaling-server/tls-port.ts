@@ -23,7 +23,10 @@ export function addTls(http: Server, { cert, key }: KeyPair, timeoutMs: number):
   const speakHttp = (socket: Socket): void => {
     for (const parse of parsers) parse.call(http, socket);
   };
-  const tls = createServer({ cert, key, handshakeTimeout: timeoutMs, ALPNProtocols: ['http/1.1'] }, speakHttp);
+  const tls = createServer(
+    { cert, key, handshakeTimeout: timeoutMs, ALPNProtocols: ['http/1.1'] },
+    speakHttp,
+  );
   tls.on('tlsClientError', (error, socket) => http.emit('clientError', error, socket));
   http.removeAllListeners('connection').on('connection', socket => {
     const drop = (): void => void socket.destroy();
@@ -39,7 +42,10 @@ export function addTls(http: Server, { cert, key }: KeyPair, timeoutMs: number):
 }
 
 /** Temporary, since a browser would remember it when this port next serves plain http. */
-export function redirectToHttps({ headers: { host = '' }, url = '' }: IncomingMessage, response: ServerResponse): void {
+export function redirectToHttps(
+  { headers: { host = '' }, url = '' }: IncomingMessage,
+  response: ServerResponse,
+): void {
   const sentence = 'This server needs an address that begins with https.';
   if (hostNameOf(host) === undefined || !/^\/[!-~]*$/.test(url)) answer(response, 400, sentence, {});
   else answer(response, 307, sentence, { location: `https://${host}${url}` });

@@ -21,7 +21,7 @@ export async function serveBare(): Promise<Site> {
     logLevel: 'error',
     build: { outDir },
   });
-  const files = new StaticFiles(outDir, false, new OtherServers([]));
+  const files = new StaticFiles(outDir, new OtherServers([]));
   const server = createServer((request, response) => {
     const writeHead = response.writeHead.bind(response);
     const isPlain = ([name]: [string, unknown]) => !/^cross-origin-|-policy$/.test(name);

@@ -27,7 +27,8 @@ export const runsOnIos16: Plugin = {
   writeBundle(_options, bundle) {
     for (const file of Object.values(bundle)) {
       const found = tooNewIn(file.type === 'chunk' ? file.code : Buffer.from(file.source).toString());
-      if (found.length > 0) this.error(`The guests’ page must run on iOS 16, but ${file.fileName} uses ${found.join(', ')}`);
+      if (found.length > 0)
+        this.error(`The guests’ page must run on iOS 16, but ${file.fileName} uses ${found.join(', ')}`);
     }
   },
 };

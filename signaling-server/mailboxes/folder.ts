@@ -4,7 +4,20 @@
  * processes can share the folder.
  */
 import { createHash, randomBytes } from 'node:crypto';
-import { access, constants, link, mkdir, opendir, readdir, readFile, rm, rmdir, stat, utimes, writeFile } from 'node:fs/promises';
+import {
+  access,
+  constants,
+  link,
+  mkdir,
+  opendir,
+  readdir,
+  readFile,
+  rm,
+  rmdir,
+  stat,
+  utimes,
+  writeFile,
+} from 'node:fs/promises';
 import { join } from 'node:path';
 import { syncFolder, unlessMissing, writeDurably } from '../../src/space/process/durable-files.ts';
 import { partIdOf, type Part } from '../../src/mailbox/messages.ts';

@@ -112,8 +112,13 @@ export class Mailboxes implements MailboxHost {
 
   async health(): Promise<MailboxHealth> {
     const { limits, nowMs } = this.#parts;
-    if (this.#probed === undefined || nowMs() - this.#probed.atMs >= probeEveryMs) this.#probed = { atMs: nowMs(), failure: this.#probe() };
-    return { failure: await this.#probed.failure, bytes: this.#used.all, bytesMax: limits.mailboxMegabytesInAll * megabyte };
+    if (this.#probed === undefined || nowMs() - this.#probed.atMs >= probeEveryMs)
+      this.#probed = { atMs: nowMs(), failure: this.#probe() };
+    return {
+      failure: await this.#probed.failure,
+      bytes: this.#used.all,
+      bytesMax: limits.mailboxMegabytesInAll * megabyte,
+    };
   }
   async #probe(): Promise<string | undefined> {
     try {
@@ -281,7 +286,7 @@ function addTo(used: { all: number; byPayer: Map<string, number> }, payer: strin
 }
 
 /** Empty if the body is longer than `bytesMax`, or breaks off. */
-async function bodyOf(message: IncomingMessage, bytesMax: number): Promise<Uint8Array> {
+export async function bodyOf(message: IncomingMessage, bytesMax: number): Promise<Uint8Array> {
   const chunks: Buffer[] = [];
   let length = 0;
   try {

@@ -436,3 +436,6 @@ export const packRunsMax = 128;
 export const packInflatedBytesMax = 640 * 1024;
 /** Packs that may wait to be checked. Their bytes have the same limit as those of single batches. */
 export const packsQueuedMax = 1024;
+
+/** A sealed push notification, in base64url. Most have 1,500 characters, and Microsoft's longer endpoints 2,200. */
+export const bellLengthMax = 4096;

@@ -13,7 +13,7 @@
  * What the group answers to others' wishes goes back to them through the sheet, too: older versions
  * do not read the decider's record.
  */
-import type { DeviceId, DocumentId } from '../base/ids.ts';
+import { isGuestId, type DeviceId, type DocumentId } from '../base/ids.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { GroupClient, WishState } from '../replica/group/client.ts';
 import type { SyncStatus } from '../replica/status.ts';
@@ -254,7 +254,8 @@ export class WishDesk {
     });
     return { notYet, marks };
   }
-  #isLeftToThem({ name, isWanted, isWithdrawn }: Wish, nowMs: number): boolean {
+  #isLeftToThem({ name, deviceId, isWanted, isWithdrawn }: Wish, nowMs: number): boolean {
+    if (isGuestId(deviceId)) return false;
     const wanted = [name, isWanted, isWithdrawn].join();
     const seenMs = this.#seenMs.get(wanted);
     if (seenMs !== undefined) return nowMs - seenMs < othersAfterMs;

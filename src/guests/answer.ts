@@ -33,6 +33,9 @@ export const cleanGuestName = (name: string): string =>
       .replace(/\p{Cs}/gu, ''),
   );
 
+export const nameKeyOf = (name: string): string => cleanGuestName(name).trim().normalize().toLowerCase();
+export const isSameName = (a: string, b: string): boolean => nameKeyOf(a) === nameKeyOf(b);
+
 /** An item's id is a hash of its node, and then one of its time. This is the part that stays if it is moved. */
 export const nodeHashOf = (item: string): string => item.slice(0, 10);
 export const requestKeyOf = ({ item, place, since }: GuestRequest): string => [item, place, since].join();
@@ -40,6 +43,9 @@ export const requestKeyOf = ({ item, place, since }: GuestRequest): string => [i
 const isItem = (value: unknown): value is string => typeof value === 'string' && /^[0-9a-f]{16}$/.test(value);
 const isUpTo = (value: unknown, max: number): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= max;
+
+export const isRequest = ({ item, place, since }: GuestRequest): boolean =>
+  isItem(item) && isUpTo(place, 0xffff) && isUpTo(since, guestLimits.revisions);
 
 export function parseAnswer(json: string): GuestAnswer | undefined {
   try {
@@ -58,9 +64,7 @@ export function parseAnswer(json: string): GuestAnswer | undefined {
       given.length <= guestLimits.pollAnswers &&
       given.every(([item, reply]) => isItem(item) && ['y', 'm', 'n'].includes(reply)) &&
       requests.length <= guestLimits.requestsPerGuest &&
-      requests.every(
-        ({ item, place, since }) => isItem(item) && isUpTo(place, 0xffff) && isUpTo(since, revision),
-      );
+      requests.every(request => isRequest(request) && request.since <= revision);
     return isValid ? answer : undefined;
   } catch {
     // It is no JSON, or a field has another type.

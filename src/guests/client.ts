@@ -1,131 +1,102 @@
-/** One guest on one device, without a screen or a timer: it reads the view, and keeps its answer in the inbox. */
-import { fromHex, toHex } from '../base/bytes.ts';
+/** A guest's browser, without a screen or a timer: it reads the view, and keeps its people's answers in the inbox. */
+import { equalBytes, fromHex, toHex } from '../base/bytes.ts';
 import type { MailboxFailure } from '../mailbox/ports.ts';
 import {
-  blankAnswer,
   cleanGuestName,
+  isSameName,
+  nodeHashOf,
   parseAnswer,
   requestKeyOf,
   type GuestAnswer,
-  type GuestReply,
   type GuestRequest,
 } from './answer.ts';
-import {
-  derive,
-  encodeFragment,
-  inboxTokenOf,
-  keyBytes,
-  viewTokenOf,
-  type LinkKeys,
-  type Tools,
-} from './keys.ts';
+import { encodeFragment, inboxTokenOf, keyBytes, viewTokenOf, type LinkKeys, type Tools } from './keys.ts';
 import { fetchParts, HostFailure, idOf, signPut, store, type Host } from './parts.ts';
-import { guestIdOf, openAnswer, sealAnswer, sealingSecretOf } from './sealed-answer.ts';
-import { marksOf, openView, receiptKeyOf, type Receipt, type RequestState, type View } from './view.ts';
+import {
+  answersKeyOf,
+  GuestPerson,
+  stands,
+  type Delivery,
+  type GuestStorage,
+  type ShownRequest,
+} from './person.ts';
+import { RequestQueue } from './queue.ts';
+import { openAnswer, sealAnswer, sealingSecretOf } from './sealed-answer.ts';
+import { isClosed, marksOf, openView, receiptKeyOf, type View } from './view.ts';
 
 export interface GuestPorts extends Tools {
   readonly host: Host;
-  /** Shared by the tabs of a device. */
-  readonly storage: {
-    get(key: string): string | undefined;
-    set(key: string, value: string): unknown;
-    delete(key: string): unknown;
-  };
+  readonly storage: GuestStorage;
+  /** Notifies a member whose tabs are closed (src/push). */
+  readonly ring?: (bell: string) => unknown;
 }
 
 /** `missing`: the host has no view. It has expired or was lost, and the next member publishes it again. */
 export type LinkState = 'loading' | 'open' | 'missing' | 'ended' | 'newer' | 'damaged';
-/** Of the latest answer (GUEST7). */
-export type Delivery = 'none' | 'unsent' | 'sent' | 'received' | 'removed';
-
-export interface ShownRequest extends GuestRequest {
-  readonly state: RequestState | 'unsent' | 'sent' | 'cancelling';
-  readonly shownAs?: string;
-}
-
-interface Identity {
-  readonly seed: Uint8Array;
-  readonly id: string;
-  /** Signs puts. It is another for each link, so the host cannot tell which receipt is whose. */
-  readonly ownerSecret: Uint8Array;
-  readonly owner: string;
-}
 
 export class GuestClient {
   state: LinkState = 'loading';
   view: View | undefined;
   /** Why the last exchange did not finish. */
   failure: MailboxFailure | undefined;
-  /** Other guests' answers that the view does not include. */
+  /** Other browsers' answers that the view does not include. */
   waiting = 0;
+  /** Everybody whom this browser knows for this document, the earliest first (GUEST14). */
+  people: readonly GuestPerson[] = [];
+  /** Whose answer is shown and changed. */
+  person: GuestPerson;
   readonly #ports: GuestPorts;
   readonly #link: LinkKeys;
-  #identity: Identity | undefined;
+  readonly #queue: RequestQueue;
   #viewPart: string | undefined;
-  /** This guest's part in the inbox, as last seen. */
-  #sent: { readonly part: string; readonly answer: GuestAnswer } | undefined;
   #running: Promise<unknown> = Promise.resolve();
 
   constructor(ports: GuestPorts, link: LinkKeys) {
     this.#ports = ports;
     this.#link = link;
+    this.#queue = new RequestQueue(ports, ports.host, link);
+    this.person = this.newPerson(link.seed);
   }
 
-  /** Opens this guest's answer on any device. */
+  /** Opens this person's answer on any device. */
   get personalFragment(): string {
-    return encodeFragment({ ...this.#link, seed: this.#identity?.seed });
+    return encodeFragment({ ...this.#link, seed: this.person.seed });
   }
-  get receipt(): Receipt | undefined {
-    return this.#identity && this.view?.receipts[receiptKeyOf(this.#identity.id)];
-  }
-
-  /** The latest one. Once it is received, the receipt says what counts of it. */
   get answer(): GuestAnswer {
-    const { receipt, view } = this;
-    const own = this.#own;
-    if (receipt === undefined || own.revision > receipt.revision) return own;
-    const items = view?.content.kind === 'poll' ? view.content.items : [];
-    const replies = items.flatMap(({ id }, at) => {
-      const reply = (receipt.replies?.[at] ?? '-') as GuestReply | '-';
-      return reply === '-' ? [] : [[id, reply] as const];
-    });
-    return {
-      revision: receipt.revision,
-      name: own.name,
-      replies: Object.fromEntries(replies),
-      requests: receipt.requests ?? [],
-    };
+    return this.person.answer;
   }
-
   get delivery(): Delivery {
-    const { receipt } = this;
-    const { revision } = this.#own;
-    if (receipt !== undefined && receipt.revision >= revision)
-      return receipt.isRemoved ? 'removed' : 'received';
-    if (revision === 0) return 'none';
-    return this.#sent?.answer.revision === revision ? 'sent' : 'unsent';
+    return this.person.delivery;
   }
-
-  /** Those of the answer, and those that stand until their cancellation is received. */
   get requests(): ShownRequest[] {
-    const received = this.receipt?.requests ?? [];
-    const asked = this.answer.requests;
-    const isIn = (all: readonly GuestRequest[], one: GuestRequest): boolean =>
-      all.map(requestKeyOf).includes(requestKeyOf(one));
-    return [
-      ...received.flatMap((one): ShownRequest | [] =>
-        isIn(asked, one) ? one : stands(one) ? { ...one, state: 'cancelling' } : [],
-      ),
-      ...asked
-        .filter(one => !isIn(received, one))
-        .map((one): ShownRequest => ({
-          ...one,
-          state: isIn(this.#sent?.answer.requests ?? [], one) ? 'sent' : 'unsent',
-        })),
-    ];
+    return this.person.requests;
   }
 
-  /** Fetches the view, and sends the answer if the inbox lacks it (GUEST9). */
+  /** They join `people` with their first answer. */
+  newPerson(seed = this.#ports.randomBytes(keyBytes)): GuestPerson {
+    return new GuestPerson(this.#ports, this.#link, seed, () => this.view);
+  }
+  /** Whether an answer under this name might replace somebody else's. Then the guest must say which is meant. */
+  isOtherName(name: string): boolean {
+    return this.delivery !== 'none' && !isSameName(name, this.answer.name);
+  }
+
+  /** Other people's undecided requests for this slot (GUEST15). */
+  waitingFor(item: string): GuestRequest[] {
+    const own = receiptKeyOf(this.person.id);
+    const receipts = this.view?.receipts ?? {};
+    const received = Object.entries(receipts).flatMap(([guest, { requests = [] }]) =>
+      requests.flatMap(one =>
+        one.state === 'received' ? { ...one, guest, item: one.shownAs ?? one.item } : [],
+      ),
+    );
+    const sent = this.#queue.entries.filter(({ guest, since }) => (receipts[guest]?.revision ?? 0) < since);
+    return [...received, ...sent].filter(
+      one => one.guest !== own && nodeHashOf(one.item) === nodeHashOf(item),
+    );
+  }
+
+  /** Fetches the view, and sends the answers that the inbox lacks (GUEST9). */
   refresh(): Promise<void> {
     return this.#inTurn(() => this.#exchange());
   }
@@ -135,28 +106,33 @@ export class GuestClient {
     return this.#change(name, () => ({ replies }));
   }
   book(name: string, item: string, place = 0): Promise<boolean> {
-    return this.#change(name, since => ({
-      requests: [...this.requests.filter(stands), { item, place, since }],
-    }));
+    return this.#change(name, (standing, since) => ({ requests: [...standing, { item, place, since }] }));
   }
   cancel(name: string, request: GuestRequest): Promise<boolean> {
-    return this.#change(name, () => ({
-      requests: this.requests.filter(one => stands(one) && requestKeyOf(one) !== requestKeyOf(request)),
+    return this.#change(name, standing => ({
+      requests: standing.filter(one => requestKeyOf(one) !== requestKeyOf(request)),
     }));
   }
 
-  #change(name: string, change: (revision: number) => Partial<GuestAnswer>): Promise<boolean> {
+  #change(
+    name: string,
+    change: (standing: GuestRequest[], revision: number) => Partial<GuestAnswer>,
+  ): Promise<boolean> {
+    const { person } = this;
     return this.#inTurn(async () => {
       // Another device may have answered since.
       await this.#exchange();
-      const revision = this.answer.revision + 1;
+      const { view } = this;
+      const revision = person.answer.revision + 1;
+      const changed = change(person.requests.filter(stands), revision);
       const answer = parseAnswer(
-        JSON.stringify({ ...this.answer, ...change(revision), revision, name: cleanGuestName(name) }),
+        JSON.stringify({ ...person.answer, ...changed, revision, name: cleanGuestName(name) }),
       );
       // A paused view has no receipts to continue from.
-      if (answer === undefined || (this.view?.content.kind ?? 'paused') === 'paused') return false;
-      this.#remember(answer);
-      await this.#attempt(() => this.#send());
+      if (answer === undefined || view === undefined || view.content.kind === 'paused') return false;
+      this.#loadPeople(view, person);
+      person.remember(answer);
+      await this.#attempt(() => this.#send(view, person));
       return true;
     });
   }
@@ -178,10 +154,11 @@ export class GuestClient {
   #exchange(): Promise<void> {
     return this.#attempt(async () => {
       if (this.state !== 'ended') await this.#fetchView();
-      if (this.view === undefined || this.view.content.kind === 'page') return;
-      this.#identity ??= this.#identify(this.view);
-      await this.#fetchInbox(this.view, this.#identity);
-      await this.#send();
+      const { view } = this;
+      if (view === undefined || view.content.kind === 'page') return;
+      await this.#fetchInbox(view);
+      if (view.content.kind === 'sheet') await this.#queue.fetch();
+      for (const person of this.people) await this.#send(view, person);
     });
   }
 
@@ -190,7 +167,6 @@ export class GuestClient {
     const parts = await fetchParts(
       this.#ports.host,
       viewTokenOf(this.#link),
-      false,
       ({ owner, id }) => owner === publisher && id !== this.#viewPart,
     );
     const part = parts.findLast(({ owner }) => owner === publisher);
@@ -198,83 +174,66 @@ export class GuestClient {
     if (part?.bytes === undefined) return;
     const opened = await openView(this.#ports, this.#link, part.bytes);
     this.#viewPart = part.id;
-    if (opened === 'ended') this.#ports.storage.delete(this.#answersKey);
+    if (opened === 'ended') this.#ports.storage.delete(answersKeyOf(this.#link));
     if (typeof opened === 'string') {
       this.state = opened;
       this.view = undefined;
     } else if (opened.sequence >= (this.view?.sequence ?? 0)) {
+      this.#loadPeople(opened, this.view === undefined && this.#link.seed ? this.person : undefined);
+      if (this.view === undefined && this.#link.seed === undefined)
+        this.person = this.people[0] ?? this.person;
       this.state = 'open';
       this.view = opened;
     }
   }
 
-  /** A personal link counts for this visit. It replaces no other guest's key on this device. */
-  #identify({ subject }: View): Identity {
-    const { curves, randomBytes, storage } = this.#ports;
-    const key = `peerloom/guest/seed/${subject}`;
-    const [stored] = /^[0-9a-f]{64}$/.exec(storage.get(key) ?? '') ?? [];
-    const seed = this.#link.seed ?? (stored === undefined ? randomBytes(keyBytes) : fromHex(stored));
-    if (stored === undefined) storage.set(key, toHex(seed));
-    const ownerSecret = derive('owner', seed, this.#link.publisher);
-    return {
-      seed,
-      id: guestIdOf(curves.signingKeyOf(seed)),
-      ownerSecret,
-      owner: toHex(curves.signingKeyOf(ownerSecret)),
-    };
+  /** Reads them again, since another tab may have added some. The first has the key that 1.1 reads. */
+  #loadPeople({ subject }: View, added: GuestPerson | undefined): void {
+    const { storage } = this.#ports;
+    const firstKey = `peerloom/guest/seed/${subject}`;
+    const othersKey = `peerloom/guest/seeds/${subject}`;
+    const stored = [storage.get(firstKey), storage.get(othersKey), added && toHex(added.seed)].join();
+    const seeds = [...new Set(stored.match(/[0-9a-f]{64}/g))];
+    const known = [added ?? this.person, ...this.people];
+    this.people = seeds
+      .map(fromHex)
+      .map(seed => known.find(one => equalBytes(one.seed, seed)) ?? this.newPerson(seed));
+    if (added === undefined) return;
+    storage.set(firstKey, seeds[0] ?? '');
+    storage.set(othersKey, seeds.slice(1).join());
   }
 
-  async #fetchInbox({ inboxKey, read }: View, { owner, seed, id }: Identity): Promise<void> {
+  async #fetchInbox({ inboxKey, read }: View): Promise<void> {
     const { curves, host } = this.#ports;
-    const parts = await fetchParts(
-      host,
-      inboxTokenOf(this.#link),
-      false,
-      part => part.owner === owner && part.id !== this.#sent?.part,
+    const parts = await fetchParts(host, inboxTokenOf(this.#link), part =>
+      this.people.some(({ owner, sent }) => part.owner === owner && part.id !== sent?.part),
     );
-    const own = parts.findLast(part => part.owner === owner);
-    this.waiting = marksOf(parts).filter(
-      mark => !read.includes(mark) && own?.id.startsWith(mark) !== true,
-    ).length;
-    if (own === undefined) this.#sent = undefined;
-    if (own?.bytes === undefined) return;
-    const signed = await openAnswer(this.#ports, this.#link, own.bytes, () =>
-      curves.agree(sealingSecretOf(seed, this.#link), fromHex(inboxKey)),
-    );
-    this.#sent = signed?.id === id ? { part: own.id, answer: signed.answer } : undefined;
-    if (this.#sent !== undefined && this.#sent.answer.revision >= this.#own.revision)
-      this.#remember(this.#sent.answer);
+    const own = marksOf(parts.filter(part => this.people.some(({ owner }) => part.owner === owner)));
+    this.waiting = marksOf(parts).filter(mark => !read.includes(mark) && !own.includes(mark)).length;
+    for (const person of this.people) {
+      const part = parts.findLast(({ owner }) => owner === person.owner);
+      if (part === undefined) person.sent = undefined;
+      if (part?.bytes === undefined) continue;
+      const signed = await openAnswer(this.#ports, this.#link, part.bytes, () =>
+        curves.agree(sealingSecretOf(person.seed, this.#link), fromHex(inboxKey)),
+      );
+      person.sent = signed?.id === person.id ? { part: part.id, answer: signed.answer } : undefined;
+      if (person.sent !== undefined && person.sent.answer.revision >= person.own.revision)
+        person.remember(person.sent.answer);
+    }
   }
 
-  async #send(): Promise<void> {
-    const answer = this.#own;
-    if (this.view === undefined || this.#identity === undefined || this.delivery !== 'unsent') return;
-    const { seed, ownerSecret } = this.#identity;
-    const bytes = await sealAnswer(this.#ports, this.#link, seed, fromHex(this.view.inboxKey), answer);
+  async #send(view: View, person: GuestPerson): Promise<void> {
+    if (person.delivery !== 'unsent' || isClosed(view)) return;
+    const { own: answer, ownerSecret, requests, seed } = person;
+    const waiting = requests.filter(({ state }) => state === 'unsent' || state === 'sent');
+    // First, so that whoever finds the answer also finds its places in line.
+    await this.#queue.update(person, waiting);
+    const bytes = await sealAnswer(this.#ports, this.#link, seed, fromHex(view.inboxKey), answer);
     const put = signPut(this.#ports.curves, ownerSecret, inboxTokenOf(this.#link), bytes);
     await store(this.#ports.host, put);
-    this.#sent = { part: idOf(put), answer };
-  }
-
-  /** One value for the link, so that an ending deletes it whole. It has a line for each guest: the id, then the answer. */
-  get #answersKey(): string {
-    return `peerloom/guest/answers/${toHex(this.#link.publisher)}`;
-  }
-  get #lines(): string[] {
-    return this.#ports.storage.get(this.#answersKey)?.split('\n') ?? [];
-  }
-  get #own(): GuestAnswer {
-    const id = this.#identity?.id;
-    const json = id && this.#lines.find(line => line.startsWith(id))?.slice(id.length);
-    return parseAnswer(json ?? '') ?? blankAnswer;
-  }
-  #remember(answer: GuestAnswer): void {
-    const id = this.#identity?.id ?? '';
-    const others = this.#lines.filter(line => !line.startsWith(id));
-    this.#ports.storage.set(this.#answersKey, [...others, id + JSON.stringify(answer)].join('\n'));
+    person.sent = { part: idOf(put), answer };
+    if (requests.some(({ state }) => state === 'unsent'))
+      for (const bell of view.bells ?? []) this.#ports.ring?.(bell);
   }
 }
-
-/** It has its place, or may yet get it. */
-export const stands = ({ state }: ShownRequest): boolean =>
-  ['unsent', 'sent', 'received', 'confirmed', 'conflict'].includes(state);

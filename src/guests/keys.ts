@@ -1,5 +1,5 @@
 /** What a guest link holds, and the keys that follow from it. Bytes: docs/protocols/guest-links.md. */
-import { concatBytes, fromBase64Url, toBase64Url } from '../base/bytes.ts';
+import { concatBytes, fromBase64Url, toBase64Url, toHex, utf8 } from '../base/bytes.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import type { Curves } from '../sync/locks/curves.ts';
 
@@ -26,14 +26,20 @@ export interface LinkKeys {
 export const derive = (purpose: string, ...parts: Uint8Array[]): Uint8Array =>
   nobleCrypto.hashParts(`peerloom/guest/${purpose}`, parts);
 
+export const hashOf = (text: string, digits: number): string =>
+  toHex(derive('name', utf8(text))).slice(0, digits);
+/** What a view calls its document. */
+export const subjectOf = (documentId: string): string => hashOf(documentId, 32);
+
 export const viewTokenOf = ({ secret }: LinkKeys): Uint8Array => derive('view-token', secret);
 export const inboxTokenOf = ({ secret }: LinkKeys): Uint8Array => derive('inbox-token', secret);
 
 export const encodeFragment = ({ secret, publisher, seed = new Uint8Array() }: LinkKeys): string =>
   toBase64Url(concatBytes(Uint8Array.of(formatVersion), secret, publisher, seed));
 
+/** What follows the keys is ignored: a full stop, or the bracket around the link. */
 export function decodeFragment(fragment: string): LinkKeys | undefined {
-  const bytes = fromBase64Url(fragment);
+  const bytes = fromBase64Url(/^[\w-]*/.exec(fragment)?.[0] ?? '');
   const count = ((bytes?.length ?? 0) - 1) / keyBytes;
   if (bytes?.[0] !== formatVersion || (count !== 2 && count !== 3)) return undefined;
   const keyAt = (n: number): Uint8Array => bytes.slice(1 + n * keyBytes, 1 + (n + 1) * keyBytes);

@@ -18,9 +18,15 @@ export class HostFailure extends Error {
   }
 }
 
-export function signPut(curves: Curves, ownerSecret: Uint8Array, token: Uint8Array, bytes: Uint8Array): Put {
+export function signPut(
+  curves: Curves,
+  ownerSecret: Uint8Array,
+  token: Uint8Array,
+  bytes: Uint8Array,
+  kind: Pick<Put, 'isLock' | 'replaces'> = { isLock: true, replaces: [] },
+): Put {
   const owner = toHex(curves.signingKeyOf(ownerSecret));
-  const put = { type: 'put', token, owner, bytes, isLock: true, replaces: [], seenLocks: [] } as const;
+  const put = { type: 'put', token, owner, bytes, ...kind, seenLocks: [] } as const;
   return { ...put, signature: curves.sign(ownerSecret, signedPut(put, idOf(put))) };
 }
 export const idOf = ({ owner, bytes }: Pick<Put, 'owner' | 'bytes'>): string =>
@@ -33,16 +39,15 @@ export async function store(host: Host, put: Put): Promise<void> {
 
 /**
  * Lists a mailbox, oldest first, with the bytes of the wanted parts as far as one reply holds them. Anybody with the
- * link can add parts, so nothing else is downloaded. `isVisit`: it postpones the mailbox's expiry.
+ * link can add parts, so nothing else is downloaded. It postpones the mailbox's expiry.
  */
 export async function fetchParts(
   host: Host,
   token: Uint8Array,
-  isVisit: boolean,
   isWanted: (part: Part) => boolean,
 ): Promise<readonly (Part & { readonly bytes?: Uint8Array | undefined })[]> {
   const fetch = async (wantsBytes: boolean, known: readonly string[]) => {
-    const reply = await host({ type: 'fetch', token, isVisit, wantsBytes, known });
+    const reply = await host({ type: 'fetch', token, isVisit: true, wantsBytes, known });
     if (reply.type !== 'parts') throw new HostFailure(reply);
     return reply.parts;
   };

@@ -28,14 +28,25 @@ export interface Slot extends Item {
  */
 export type RequestState = 'received' | 'confirmed' | 'taken' | 'refused' | 'cancelled' | 'conflict';
 
+export interface ReceivedRequest extends GuestRequest {
+  readonly state: RequestState;
+  /** The id of its slot now, if that is another. */
+  readonly shownAs?: string;
+  /** The title that its guest saw, if the slot was changed or deleted since. */
+  readonly was?: string | undefined;
+}
+
 /** A stored answer without its name, from which a guest can continue on any device. */
 export interface Receipt {
   readonly revision: number;
   readonly isRemoved?: true;
   /** A letter for each item: a `GuestReply`, or `-`. */
   readonly replies?: string;
-  /** `shownAs`: the id of its slot now, if that is another. */
-  readonly requests?: readonly (GuestRequest & { readonly state: RequestState; readonly shownAs?: string })[];
+  readonly requests?: readonly ReceivedRequest[];
+  /** The choices of a poll that were renamed since this answer or, without `item`, deleted. */
+  readonly changes?: readonly { readonly was: string; readonly item?: string }[] | undefined;
+  /** The document's title at the time, if it was another. */
+  readonly titleWas?: string | undefined;
 }
 
 export interface PollContent {
@@ -85,7 +96,11 @@ export interface View {
   readonly receipts: Readonly<Record<string, Receipt>>;
   /** `marksOf` the inbox, as far as the publisher had read it. */
   readonly read: readonly string[];
+  /** Of the devices that decide a sheet's requests (src/push). */
+  readonly bells?: readonly string[];
 }
+
+export const isClosed = ({ content }: View): boolean => content.kind === 'poll' && content.isClosed;
 
 export const receiptKeyOf = (guestId: string): string => guestId.slice(-14);
 /** Enough of the latest parts' ids to count the answers that wait. */

@@ -29,6 +29,7 @@ import { titleOf, titleUnits } from '../../workspace/model/titles.ts';
 import { afterFrame } from '../../ui/after-frame.ts';
 import { Following } from '../../ui/following.ts';
 import { tell } from '../../ui/tell.ts';
+import { whenLoaded } from '../chunks.ts';
 
 interface Moved {
   readonly documentId: DocumentId;
@@ -336,8 +337,17 @@ export class DocumentsController {
     if (session !== undefined) location.hash = documentHref(session.spaceId, documentId);
   }
 
+  /** Asks first if that would end a guest link, which restoring does not bring back. */
+  askToRemove({ documentId, shown }: ListedDocument): void {
+    if (this.#session?.guestLinks?.().some(link => link.documentId === documentId) !== true)
+      this.#remove(documentId);
+    else
+      void whenLoaded('guests').then(
+        async ({ confirmDeleting }) => (await confirmDeleting(shown)) && this.#remove(documentId),
+      );
+  }
   /** If the removed document is the one on the screen, the document beside it is shown instead. */
-  remove(documentId: DocumentId): void {
+  #remove(documentId: DocumentId): void {
     const { documents = [], current } = this.view ?? {};
     const at = documents.findIndex(one => one.documentId === documentId);
     const next = documents[at + 1] ?? documents[at - 1];

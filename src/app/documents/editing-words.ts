@@ -8,6 +8,10 @@ export const words = {
   edit: 'Edit',
   affected: (names: string, count: number, verb: string): string =>
     `${names} ${count === 1 ? 'has' : 'have'} ${verb} it.`,
+  guests: (hasLink: boolean): string =>
+    hasLink
+      ? ' Guests see it only when they open their link.'
+      : ' Guests won’t see it, since their link has ended.',
   rename: (from: string, to: string): Question => ({
     title: `Rename ${quoted(from)} to ${quoted(to)}?`,
     text: 'They’ll be told, and the old name stays visible.',

@@ -2,7 +2,7 @@
  * What a person does in a board, a poll or a sheet: each action can be undone, and an action on
  * something that others have booked or voted for asks first, tells them, and leaves a trace.
  */
-import type { DocumentId } from '../../base/ids.ts';
+import { isGuestId, type DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { ask, type Question } from '../../ui/ask.ts';
@@ -234,17 +234,15 @@ export class Editing {
 
   /** Completes a question with who is affected. Undefined if nobody else is. */
   question(nodes: OpId | readonly OpId[] | undefined, question: Question): Question | undefined {
-    const names = [
-      ...new Set(
-        [nodes]
-          .flat()
-          .flatMap(node => this.#others(node))
-          .map(({ name }) => name),
-      ),
-    ];
+    const others = [nodes].flat().flatMap(node => this.#others(node));
+    const names = [...new Set(others.map(({ name }) => name))];
     if (names.length === 0 || this.items.agreed === undefined) return undefined;
+    const hasLink = this.session.guestLinks?.().some(link => link.documentId === this.documentId) === true;
     const affected = words.affected(listOf(names), names.length, this.items.agreed.verb);
-    return { ...question, text: `${affected} ${question.text}` };
+    return {
+      ...question,
+      text: `${affected} ${question.text}${others.some(({ deviceId }) => isGuestId(deviceId)) ? words.guests(hasLink) : ''}`,
+    };
   }
 
   /** Leaves a notice for each other person who agreed to the node, or to anything in the document. */

@@ -14,7 +14,7 @@ const byKind = {
   },
   bookings: {
     about:
-      'Guests can ask for places on this sheet, and see nothing else of the space. Their requests are decided when a member is online, or within a minute if the space has an always-on copy.',
+      'Guests can ask for places on this sheet, and see nothing else of the space. Requests wait in line until the device that confirms bookings is online. The sheet says which that is.',
     limits: `Up to ${String(guests)} guests, ${String(slots)} coming slots and ${requests.toLocaleString('en')} requests, with ${String(requestsPerGuest)} bookings for each guest.`,
     size: `A sheet can have ${String(slots)} coming slots`,
     reminder: 'please sign up for',
@@ -22,7 +22,7 @@ const byKind = {
   page: {
     about:
       'Guests can read this page as it is now, with any names in it, and nothing else of the space. They see later changes only when you publish them.',
-    limits: 'Up to about 15,000 words. Pictures, files and comments are left out.',
+    limits: 'Up to about 15,000 words. Pictures, files, comments and links that open a space are left out.',
     size: 'A page can have about 15,000 words',
     reminder: 'please read',
   },

@@ -1,5 +1,7 @@
 /** The chunk of guest links. */
 import { serveGuests } from '../../guests/members/serve.ts';
+import { ask } from '../../ui/ask.ts';
+import { words } from './words.ts';
 import './ws-guest-bar.ts';
 
 export { showGuestLink } from './ws-guest-link.ts';
@@ -15,3 +17,5 @@ export const serveGuestsInTab: typeof serveGuests = (runtime, names, sources) =>
   addEventListener('beforeunload', unloading, { signal: runtime.stopped });
   return service;
 };
+
+export const confirmDeleting = (title: string): Promise<boolean> => ask(words.deleteQuestion(title));

@@ -1,6 +1,6 @@
 /** A page for guests: its reading view as data, without pictures and without the addresses of files and other documents. */
 import type { DocumentId } from '../../base/ids.ts';
-import { hashOf } from '../../guests/members/items.ts';
+import { hashOf } from '../../guests/keys.ts';
 import type { GuestLink } from '../../guests/members/links.ts';
 import { pageCopyOf, type PageCopy } from '../../guests/members/views.ts';
 import type { PageNode } from '../../guests/view.ts';

@@ -1,7 +1,7 @@
 /** What organisers read about guest links. */
 import { guestLimits } from '../../guests/limits.ts';
 import type { LinkRefusal, LinkStatus } from '../../guests/members/service.ts';
-import { countOf } from '../../ui/quantities.ts';
+import { countOf, listOf } from '../../ui/quantities.ts';
 import { quoted } from '../../workspace/model/agreed.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { wordsFor } from '../documents/guest-words.ts';
@@ -13,7 +13,7 @@ export function statusWords(status: LinkStatus | LinkRefusal, document: ListedDo
     publishing: 'Updating what guests see…',
     'mailbox-off': 'Guests see no updates while the mailbox is off. Switch it on in Share.',
     'no-key':
-      'Answers arrive here. This device can update what guests see once the link’s maker has been online.',
+      'Answers arrive here. This device can update what guests see once the link’s maker has been online. If that device is lost, make a new link.',
     newer: 'A newer version of Peerloom serves this link. Reload to update.',
     'too-large': `${title} is too large for a guest link. ${wordsFor(document).size}, and must fit 48 kB when compressed.`,
     tally: `${title} is a tally. Guests can answer only a poll with votes.`,
@@ -25,7 +25,7 @@ export function statusWords(status: LinkStatus | LinkRefusal, document: ListedDo
   };
   return (
     known[status] ??
-    `The server ${status.endsWith('-full') ? 'has no room' : 'can’t be reached'}, so guests may not see the latest version.`
+    `The server ${status.endsWith('-full') ? 'has no room' : status === 'rate' ? 'is busy' : 'can’t be reached'}, so guests may not see the latest version.`
   );
 }
 
@@ -54,15 +54,25 @@ export const words = {
     no: 'Keep it',
     yes: 'End link',
   },
+  deleteQuestion: (title: string) => ({
+    title: `Delete ${quoted(title)} and end its guest link?`,
+    text: 'You can restore it with its answers, but guests will need a new link.',
+    no: 'Keep it',
+    yes: 'Delete and end link',
+  }),
   ending: 'The old link still opens until this device reaches the server.',
   answered: (count: number): string => `${countOf(count, 'guest')} answered`,
   full: 'No more guests can answer.',
+  expires: (days: number): string =>
+    `The link expires if nobody opens it or this space for ${countOf(days, 'day')}. Opening the space brings it back.`,
+  sharedNames: (names: readonly string[]): string =>
+    `More than one person is called ${listOf(names.map(quoted))}. Each counts.`,
   withdrawn: '(withdrawn)',
   all: 'Select all',
   remove: 'Remove selected…',
   removeQuestion: (count: number) => ({
     title: `Remove ${countOf(count, 'answer')}?`,
-    text: 'Their votes are deleted and their bookings cancelled. This can’t be undone, but they can answer again while the link works.',
+    text: 'Their votes are deleted and their bookings cancelled. This can’t be undone, but they can answer again as long as others can.',
     no: 'Keep',
     yes: 'Remove',
   }),

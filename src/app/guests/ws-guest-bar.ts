@@ -10,6 +10,7 @@ import { guestLinkWords, openGuestLink } from '../documents/guest-links.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isOutdated } from './page-copy.ts';
 import { statusWords, words } from './words.ts';
+import { sharedNamesNote } from './shared-names.ts';
 
 @customElement('ws-guest-bar')
 export class WsGuestBar extends LitElement {
@@ -56,6 +57,7 @@ export class WsGuestBar extends LitElement {
         <b>${words.shared}</b>
         ${isOutdated(session, link) ? words.outdated : statusWords(service.statusOf(link), document)}
         ${hasRoom(session.valuesOf(link.documentId).document) ? nothing : words.full}
+        ${sharedNamesNote(session, link.documentId)}
       </p>
       <button type="button" class="button quiet" @click=${() => openGuestLink(this, session, document)}>
         ${guestLinkWords.open}

@@ -4,7 +4,7 @@ import { customElement, query, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import type { DeviceId } from '../../base/ids.ts';
 import { readGuestLinks, type GuestLink } from '../../guests/members/links.ts';
-import { readGuests, type Guest } from '../../guests/members/records.ts';
+import { isWithdrawn, readGuests, type Guest } from '../../guests/members/records.ts';
 import type { GuestService, LinkRefusal } from '../../guests/members/service.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { ask } from '../../ui/ask.ts';
@@ -15,6 +15,7 @@ import { Following } from '../../ui/following.ts';
 import { formStyles } from '../../ui/form.styles.ts';
 import { whenOf } from '../../ui/when.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
+import '../news/ws-notify-switch.ts';
 import { appRoot } from '../session/app-root.ts';
 import { frameWords } from '../session/frame-words.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -22,6 +23,7 @@ import { copyPage, isOutdated } from './page-copy.ts';
 import { statusWords, words } from './words.ts';
 import { wordsFor } from '../documents/guest-words.ts';
 import { findPublicRoot, forOthers, isLocalOnly } from '../session/public-root.ts';
+import { sharedNamesNote } from './shared-names.ts';
 
 const button = (label: string, run: () => unknown, look = ''): TemplateResult =>
   html`<button type="button" class="button ${look}" @click=${run}>${label}</button>`;
@@ -153,6 +155,7 @@ class WsGuestLink extends LitElement {
       <p>${about}</p>
       <p><small>${limits}</small></p>
       ${links.length === 0 ? this.#offer(guests.length > 0) : links.map(link => this.#link(link))}
+      ${document.kind === 'bookings' && links.length > 0 ? html`<ws-notify-switch for-push></ws-notify-switch>` : nothing}
       <p role="status">${isEnding ? words.ending : this.remark}</p>
       <p role="alert">${this.problem}</p>
       ${guests.length === 0 ? nothing : this.#answers(guests)}
@@ -184,6 +187,7 @@ class WsGuestLink extends LitElement {
         <b>${hasChanges ? words.outdated : statusWords(service.statusOf(link), document)}</b>
         ${document.kind === 'page' ? nothing : words.names(link.showsNames)}
       </p>
+      <p><small>${words.expires(service.keptDays)}</small></p>
       ${isLocalOnly(href) ? html`<p><small>${words.localOnly}</small></p>` : nothing}
       <div class="choices">
         ${hasChanges ? button(words.update, () => this.#publish(link), 'primary') : nothing}
@@ -196,12 +200,12 @@ class WsGuestLink extends LitElement {
   #answers(guests: readonly Guest[]): TemplateResult {
     const { selected } = this;
     const hasAll = guests.every(({ id }) => selected.includes(id));
-    const line = ({ id, name, receivedMs, replies, requests }: Guest): TemplateResult =>
+    const withdrawn = guests.filter(isWithdrawn).map(({ id }) => id);
+    const line = ({ id, name, receivedMs }: Guest): TemplateResult =>
       tick(
         html`<bdi>${name}</bdi>
           <small
-            >${whenOf(receivedMs, Date.now())}
-            ${Object.keys(replies).length + requests.length === 0 ? words.withdrawn : nothing}</small
+            >${whenOf(receivedMs, Date.now())} ${withdrawn.includes(id) ? words.withdrawn : nothing}</small
           >`,
         selected.includes(id),
         () =>
@@ -209,7 +213,8 @@ class WsGuestLink extends LitElement {
             ? selected.filter(other => other !== id)
             : [...selected, id]),
       );
-    return html`<h3>${words.answered(guests.length)}</h3>
+    return html`<h3>${words.answered(guests.length - withdrawn.length)}</h3>
+      <p>${sharedNamesNote(this.session, this.document.documentId)}</p>
       ${tick(words.all, hasAll, () => (this.selected = hasAll ? [] : guests.map(({ id }) => id)))}
       <ul>
         ${guests.map(guest => html`<li>${line(guest)}</li>`)}

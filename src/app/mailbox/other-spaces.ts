@@ -28,6 +28,7 @@ import { run } from '../../space/mailbox/ports.ts';
 import type { Jobs } from '../../space/runtime/jobs.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
 import { holderOf, inOneTab } from '../../space/runtime/frozen-tabs.ts';
+import { listAnswerable } from '../session/answerable.ts';
 
 /** A visit that is still changing keys after this long gives up, and the next tries again. */
 const rekeyWithinMs = 10_000;
@@ -103,6 +104,7 @@ async function partIdsOf(record: SpaceRecord): Promise<string[]> {
 async function exchange(runtime: SpaceRuntime): Promise<string[] | undefined> {
   const { driver, locks } = runtime;
   await runtime.start();
+  listAnswerable(runtime);
   await until(driver, () => runtime.replica.verification.type !== 'reading');
   let before = runtime.replica.delivered.length;
   const noteNews = (): void => {

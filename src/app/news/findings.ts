@@ -66,9 +66,12 @@ export interface Writing {
 
 export class Finder {
   readonly #session: SpaceSession;
+  readonly #reader: { readonly deviceId: DeviceId; readonly name: string };
   #listed: Directory | undefined;
 
-  constructor(session: SpaceSession) {
+  /** `reader`: for whom things are news. */
+  constructor(session: SpaceSession, reader = { deviceId: session.deviceId, name: session.profile().name }) {
+    this.#reader = reader;
     this.#session = session;
   }
 
@@ -78,11 +81,11 @@ export class Finder {
   }
 
   isOwn(device: DeviceId | undefined): boolean {
-    return device !== undefined && this.#session.devicesOfPerson(this.#session.deviceId).includes(device);
+    return device !== undefined && this.#session.devicesOfPerson(this.#reader.deviceId).includes(device);
   }
   #mentions(text: string): number[] {
     if (!text.includes('@')) return [];
-    return mentionsOf(this.#session.profile().name, text, this.#directory, this.#session.deviceId);
+    return mentionsOf(this.#reader.name, text, this.#directory, this.#reader.deviceId);
   }
 
   /** One container's operations in another person's batch. */

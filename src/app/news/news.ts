@@ -196,6 +196,11 @@ export class News {
       .filter((entry, at, every) =>
         entry.type === 'notice' ? isAmong(entry, notices) : !isCovered(entry, at, every),
       )
+      // Its answers may all have been removed.
+      .filter(
+        ({ type, documentId, wallMs }) =>
+          type !== 'guests' || finder.ofGuests(documentId).some(one => one.wallMs >= wallMs),
+      )
       .filter(({ type, documentId }) => (type !== 'poll' && type !== 'closed') || documentId !== watched);
     this.#change(
       {

@@ -1,4 +1,4 @@
-/** Browser notifications, for those who ask for them. There is no push: a tab has to be open. */
+/** Browser notifications, for those who ask for them. These need an open tab; `../push` has those that do not. */
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 
 const choiceKey = 'peerloom-notifications';

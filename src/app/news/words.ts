@@ -18,6 +18,8 @@ export const words = {
   changed: 'Changed since you looked',
   allSeen: 'Mark all as seen',
   notify: 'Notify me of mentions and booking answers while a tab is open',
+  push: 'Notify me of mentions and waiting requests, also with the tab closed (experimental)',
+  withdrew: (name: string): string => `${name} (withdrawn)`,
   blocked: 'This browser blocks notifications from Peerloom. Allow them in its settings for this site.',
   sentence: (type: NewsEntry['type'], name: string): string =>
     ({

@@ -54,7 +54,8 @@ export const styles = css`
     color: var(--ink-3);
     font-size: 13px;
   }
-  .tick {
+  ws-notify-switch {
+    display: block;
     margin-top: 16px;
     color: var(--ink-2);
   }

@@ -1,7 +1,6 @@
 /** "What's new": a line in the rail while there is something, and the list that it opens. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { live } from 'lit/directives/live.js';
 import { icons } from '../../ui/all-icons.ts';
 import { showModal } from '../../ui/back.ts';
 import { base } from '../../ui/base.styles.ts';
@@ -16,7 +15,8 @@ import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { located, type NewsEntry } from './findings.ts';
 import { newsOf, type News } from './news.ts';
-import { canNotify, notifies, notify, setNotifying } from './notifications.ts';
+import { notify } from './notifications.ts';
+import './ws-notify-switch.ts';
 import { words } from './words.ts';
 import { styles } from './ws-news.styles.ts';
 import { showComingUp } from './ws-coming-up.ts';
@@ -25,7 +25,7 @@ import { documentHref } from '../session/route.ts';
 import { isDrawnName } from '../people/first-profile.ts';
 import { askFor } from '../../ui/ask.ts';
 import { nameLengthMax } from '../../base/limits.ts';
-import { readGuests } from '../../guests/members/records.ts';
+import { isWithdrawn, readGuests } from '../../guests/members/records.ts';
 import { examples } from '../documents/examples.ts';
 
 export { newsOf };
@@ -39,7 +39,6 @@ export class WsNews extends LitElement {
   @property({ attribute: false }) session!: SpaceSession;
   @property({ attribute: false }) view!: DocumentsView;
   @state() private isOpen = false;
-  @state() private isBlocked = false;
   @state() private asksName = false;
   @query('dialog') private dialog!: HTMLDialogElement;
   readonly #following = new Following<News>(this, news => {
@@ -98,7 +97,11 @@ export class WsNews extends LitElement {
   #textOf({ type, text, documentId, wallMs }: NewsEntry): string {
     if (type !== 'guests') return text;
     const guests = readGuests(this.session.valuesOf(documentId).document);
-    return examples(guests.filter(one => !one.isRemoved && one.receivedMs >= wallMs).map(({ name }) => name));
+    return examples(
+      guests
+        .filter(one => !one.isRemoved && one.receivedMs >= wallMs)
+        .map(one => (isWithdrawn(one) ? words.withdrew(one.name) : one.name)),
+    );
   }
 
   #goTo(entry: NewsEntry): void {
@@ -142,11 +145,6 @@ export class WsNews extends LitElement {
     this.isOpen = true;
     await this.updateComplete;
     showModal(this.dialog);
-  }
-  async #setNotifying(isOn: boolean): Promise<void> {
-    await setNotifying(isOn);
-    this.isBlocked = isOn && !notifies();
-    this.requestUpdate();
   }
 
   override render(): TemplateResult {
@@ -210,14 +208,7 @@ export class WsNews extends LitElement {
       <ul>
         ${others.map(one => html`<li><button type="button" @click=${() => this.#leave(one)}>${one.shown}</button></li>`)}
       </ul>
-      <label class="tick" ?hidden=${!canNotify()}
-        ><input
-          type="checkbox"
-          .checked=${live(notifies())}
-          @change=${({ currentTarget }: Event) => void this.#setNotifying((currentTarget as HTMLInputElement).checked)}
-        />${words.notify}</label
-      >
-      <p role="status">${this.isBlocked ? words.blocked : nothing}</p>
+      <ws-notify-switch></ws-notify-switch>
       <div class="choices">
         <button type="button" class="button" @click=${allSeen}>${words.allSeen}</button>
       </div>`;

@@ -25,6 +25,7 @@ interface WorkerEvents {
   install: ExtendableEvent;
   activate: ExtendableEvent;
   notificationclick: ExtendableEvent & { readonly notification: Notification };
+  push: ExtendableEvent & { readonly data: { json(): unknown } | null };
   message: ExtendableEvent & MessageEvent<{ readonly type?: string } | null>;
   fetch: ExtendableEvent & { readonly request: Request; respondWith(response: Promise<Response>): void };
 }
@@ -67,7 +68,10 @@ async function download(file: AppFile, priority: RequestPriority): Promise<Respo
 /** Hosts drop `.html` or `index.html`, or have moved the app to another path. */
 function isSameFile({ url }: AppFile, { origin, pathname }: URL): boolean {
   const short = scope + url.replace(/(?:index)?\.html$/, '');
-  return scope.startsWith(`${origin}/`) && (pathname.endsWith(`/${url}`) || [short, `${short}/`].includes(origin + pathname));
+  return (
+    scope.startsWith(`${origin}/`) &&
+    (pathname.endsWith(`/${url}`) || [short, `${short}/`].includes(origin + pathname))
+  );
 }
 
 /** Some hosts answer with the page for a file that they do not have. */
@@ -156,6 +160,14 @@ async function showNotified({ tag, data }: Notification): Promise<void> {
   tab?.postMessage({ notified: tag });
   await (tab?.focus() ?? worker.clients.openWindow(scope + route));
 }
+
+/** This browser wrote the message itself (src/app/push/own-bells.ts), in the form of Declarative Web Push. */
+worker.addEventListener('push', event => {
+  if (event.data === null) return;
+  const { title, navigate } = (event.data.json() as { notification: { title: string; navigate: string } })
+    .notification;
+  event.waitUntil(worker.registration.showNotification(title, { data: new URL(navigate).hash }));
+});
 
 worker.addEventListener('notificationclick', event => {
   event.notification.close();

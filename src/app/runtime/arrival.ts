@@ -55,7 +55,8 @@ export function arrive(): Arrival {
   const isBare = isRoot && search + hash === '';
   // Only once the page is on its way to the others: this takes the browser some milliseconds.
   if (invitation !== undefined && !isBare) hideInvitation(invitation);
-  else if ((!isRoot || search === '?from-server') && arrival.type === 'opening') history.replaceState(null, '', appRoot + hash);
+  else if ((!isRoot || search === '?from-server') && arrival.type === 'opening')
+    history.replaceState(null, '', appRoot + hash);
   return arrival;
 }
 

@@ -122,7 +122,11 @@ async function gatherAll({ invited, named, route, blocked, underWay }: GatherOpt
   const openDisk = (space: Pick<SpaceRecord, 'spaceId' | 'secret'>) => {
     const opened = { ...space, openedMs: Date.now(), ...(named.length > 0 ? { named } : {}) };
     const side = ownSide(opening, known === undefined ? { ...opened, founds: true } : opened, made);
-    return Promise.all([unlessStuck(side, blocked), openStore(space.spaceId, blocked), unlessStuck(openMeetings(space.spaceId), blocked)]);
+    return Promise.all([
+      unlessStuck(side, blocked),
+      openStore(space.spaceId, blocked),
+      unlessStuck(openMeetings(space.spaceId), blocked),
+    ]);
   };
   // A space that the device knows is read while its keys are derived.
   const early = known && 'spaceId' in known ? openDisk({ spaceId: known.spaceId }) : undefined;

@@ -12,4 +12,3 @@ export function offerCode(beside: Element, answered: () => void): void {
     },
   });
 }
-

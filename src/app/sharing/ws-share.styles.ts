@@ -1,6 +1,11 @@
 import { css } from 'lit';
 
 export const styles = css`
+  .head + .for-guests {
+    margin-bottom: 16px;
+    padding-bottom: 16px;
+    border-bottom: 1px solid var(--line);
+  }
   .tick {
     margin-bottom: 12px;
   }

@@ -122,12 +122,15 @@ export class WsShare extends LitElement {
 
   #body(): TemplateResult {
     const { session, view } = this;
+    // Whoever shares a poll or a sheet usually wants answers, not members.
+    const isPage = this.documents?.current.kind === 'page';
     return html`<div class="head">
         <h2 id="title">${words.title}</h2>
         <button type="button" class="close" @click=${() => this.dialog.close()}>
           ${icons.close}<span class="sr-only">${words.close}</span>
         </button>
       </div>
+      ${isPage ? nothing : this.#guestLink()}
       <ws-access
         .session=${session}
         .view=${view}
@@ -146,7 +149,7 @@ export class WsShare extends LitElement {
             >`
           : nothing
       }
-      ${this.#guestLink()}
+      ${isPage ? this.#guestLink() : nothing}
       <ws-lock-progress .session=${session} .view=${view}></ws-lock-progress>
       <ws-paste .texts=${session?.pasted} .spaceId=${session?.spaceId ?? ''}></ws-paste>
       <ws-links .session=${session} .view=${view}></ws-links>`;
@@ -162,7 +165,7 @@ export class WsShare extends LitElement {
       this.dialog.close();
       openGuestLink(this, session, current);
     };
-    return html`<p>
+    return html`<p class="for-guests">
       ${guestLinkWords.only(current.shown)}
       <button type="button" class="button" @click=${open}>${guestLinkWords.open}</button>
     </p>`;

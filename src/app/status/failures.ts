@@ -75,7 +75,11 @@ export function inProgram(program: string, link: string, stay: (() => void) | un
  * The browser lacks something without which nothing works. `missing`: its names, as people would
  * look them up.
  */
-export function unsupported(missing: readonly string[], link: string, device: Pick<Navigator, 'userAgent' | 'maxTouchPoints'> = navigator): Failure {
+export function unsupported(
+  missing: readonly string[],
+  link: string,
+  device: Pick<Navigator, 'userAgent' | 'maxTouchPoints'> = navigator,
+): Failure {
   // An iPad calls itself a Mac.
   const isIpad = /iPad|Macintosh/.test(device.userAgent) && device.maxTouchPoints > 1;
   if (isIpad || device.userAgent.includes('iPhone'))
@@ -114,14 +118,16 @@ export function updateBlocked(): Failure {
 export function storageBusy(): Failure {
   return {
     title: 'Waiting for this browser’s storage',
-    reason: 'A Peerloom tab in the background may have been paused while saving. Switch to that tab once, or close it, and this one continues.',
+    reason:
+      'A Peerloom tab in the background may have been paused while saving. Switch to that tab once, or close it, and this one continues.',
   };
 }
 
 export function keysRefused(link: string): Failure {
   return {
     title: 'This browser can’t store Peerloom’s keys',
-    reason: 'Peerloom signs your changes with a private key, and the browser refuses to save it. Leave private browsing, restart or update this device, or open the link on another one.',
+    reason:
+      'Peerloom signs your changes with a private key, and the browser refuses to save it. Leave private browsing, restart or update this device, or open the link on another one.',
     ways: [reload(), { copy: link }],
   };
 }

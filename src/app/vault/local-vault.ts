@@ -215,9 +215,8 @@ class LocalVault implements VaultSession {
     if (this.#isVisiting || performance.now() < (this.#failing?.againMs ?? 0) || !this.#isDue()) return;
     this.#isVisiting = true;
     await inOneTab(thisTab.locks, notesKeyOf(this.#session.spaceId), async () => {
-        if (this.#isDue()) await this.#visit();
-      })
-      .finally(() => (this.#isVisiting = false));
+      if (this.#isDue()) await this.#visit();
+    }).finally(() => (this.#isVisiting = false));
   }
   #isDue(): boolean {
     const { pending, receipt } = this.#notes.get();

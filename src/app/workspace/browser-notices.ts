@@ -69,7 +69,10 @@ function lineBeside(beside: Element): Show {
 
 function watchOtherTabs({ group }: SpaceSession, runtime: SpaceRuntime, show: Show): void {
   runtime.use({
-    tick: () => show(group.tabInTheWay && { ...words[group.tabInTheWay], urgency: 'urgent', answered: () => undefined }),
+    tick: () =>
+      show(
+        group.tabInTheWay && { ...words[group.tabInTheWay], urgency: 'urgent', answered: () => undefined },
+      ),
   });
 }
 
@@ -80,11 +83,13 @@ function watchRedirects(session: SpaceSession, jobs: Jobs, show: Show): void {
     isOpening = false;
     job.runIn(askServerEveryMs);
     // Without the offline copy, a reload follows redirects by itself.
-    if (document.hidden || !('serviceWorker' in navigator) || navigator.serviceWorker.controller === null) return;
+    if (document.hidden || !('serviceWorker' in navigator) || navigator.serviceWorker.controller === null)
+      return;
     const redirect = await findRedirect();
     if (redirect === undefined) return;
     if (redirect.type === 'none') show(undefined);
-    else if (redirect.type === 'within' && mayLeave && session.status().keeping.type === 'kept') location.replace(redirect.href + location.hash);
+    else if (redirect.type === 'within' && mayLeave && session.status().keeping.type === 'kept')
+      location.replace(redirect.href + location.hash);
     else
       show({
         ...words[redirect.type === 'sign-in' ? 'sign-in' : 'elsewhere'],
@@ -92,12 +97,14 @@ function watchRedirects(session: SpaceSession, jobs: Jobs, show: Show): void {
         answered: isYes => isYes && open(fromServerHref, '_blank', 'noreferrer'),
       });
   });
-  for (const type of ['visibilitychange', 'online']) addEventListener(type, () => void job.run(), { signal: jobs.signal });
+  for (const type of ['visibilitychange', 'online'])
+    addEventListener(type, () => void job.run(), { signal: jobs.signal });
   void job.run();
 }
 
 async function warnOfSafari(show: Show): Promise<void> {
-  if (!isSafariTab() || keptChoice(safariWarnedKey) !== undefined || (await storageManager().persisted())) return;
+  if (!isSafariTab() || keptChoice(safariWarnedKey) !== undefined || (await storageManager().persisted()))
+    return;
   show({
     ...words.safari,
     urgency: 'tip',

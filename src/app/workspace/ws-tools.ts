@@ -25,6 +25,8 @@ import type { WsPalette } from './ws-palette.ts';
 import type { WsShortcuts } from './ws-shortcuts.ts';
 import { watchOwnCode } from '../safety/own-code.ts';
 import { watchBrowser } from './browser-notices.ts';
+import { listAnswerable } from '../session/answerable.ts';
+import { watchBells } from '../push/watch.ts';
 
 /** Whether the target is a place where people write. */
 function isText(target: EventTarget | undefined): boolean {
@@ -67,9 +69,12 @@ export class WsTools extends LitElement {
     if (!changed.has('session')) return;
     void this.session?.loadMailbox?.();
     if (this.session?.runtime !== undefined) {
- watchBrowser(this.session, this.session.runtime, this);
-watchOwnCode(this.session, this.session.runtime, this);
- watchCompaction(this.session, this);}
+      watchBrowser(this.session, this.session.runtime, this);
+      watchOwnCode(this.session, this.session.runtime, this);
+      watchCompaction(this.session, this);
+      watchBells(this.session, this.session.runtime);
+      listAnswerable(this.session.runtime);
+    }
     if (this.session !== undefined) watchVault(this.session, words => tell(this, 'remark-made', words));
     this.session?.storage.takeCarried()?.then(
       taken => tell(this, 'remark-made', takenSentence(taken)),

@@ -47,6 +47,6 @@ export async function sendEnding(host: Host, { ending }: GuestLink): Promise<voi
   const request = decodeRequest(ending);
   if (!request.ok || request.value.type !== 'put') return;
   const put = request.value;
-  const parts = await fetchParts(host, put.token, true, () => false);
+  const parts = await fetchParts(host, put.token, () => false);
   if (!parts.some(({ id }) => id === idOf(put))) await store(host, put);
 }

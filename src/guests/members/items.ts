@@ -1,10 +1,10 @@
 /** Answers and slots as guests know them. A node's key names the replica that made it, so guests get a hash. */
-import { toHex, utf8 } from '../../base/bytes.ts';
 import type { OpId } from '../../crdt/context.ts';
-import type { Dated } from '../../ui/time-span.ts';
+import { datedTitle, type Dated } from '../../ui/time-span.ts';
 import { keyOf } from '../../ui/values.ts';
-import { derive } from '../keys.ts';
-import type { Item } from '../view.ts';
+import { hashOf } from '../keys.ts';
+import type { Item, View } from '../view.ts';
+import { withoutInvitations } from './invitations.ts';
 
 interface Source {
   readonly id: OpId;
@@ -12,9 +12,6 @@ interface Source {
   readonly when?: Dated | undefined;
   readonly duplicates?: readonly OpId[] | undefined;
 }
-
-export const hashOf = (text: string, digits: number): string =>
-  toHex(derive('name', utf8(text))).slice(0, digits);
 
 /** It changes with the time, so a reply to another time finds no item (GUEST6). */
 const itemIdOf = (node: OpId, when: Dated | undefined): string =>
@@ -28,4 +25,12 @@ export function itemOf({ id, title, when }: Source): Item {
   if (when === undefined) return { id: itemIdOf(id, when), label: title };
   const { label, ...span } = when;
   return { id: itemIdOf(id, when), label, when: span };
+}
+
+/** The title under which `view` shows it, if that is another than its own by now. */
+export function formerTitleIn({ content }: View, source: Source): string | undefined {
+  const { id, label } = itemOf(source);
+  const shown: Item | undefined = 'items' in content ? content.items.find(item => item.id === id) : undefined;
+  if (shown === undefined || shown.label === withoutInvitations(label)) return undefined;
+  return shown.when ? datedTitle({ ...shown.when, label: shown.label }) : shown.label;
 }

@@ -1,4 +1,4 @@
-/** The two mailboxes of one link, as a member reads and writes them. Each part is fetched and opened once. */
+/** The mailboxes of one link, as a member reads and writes them. Each part is fetched and opened once. */
 import { toHex } from '../../base/bytes.ts';
 import { inboxTokenOf, viewTokenOf, type LinkKeys, type Tools } from '../keys.ts';
 import { guestLimits } from '../limits.ts';
@@ -6,8 +6,11 @@ import { fetchParts, idOf, signPut, store, type Host } from '../parts.ts';
 import { openAnswer, type SignedAnswer } from '../sealed-answer.ts';
 import { marksOf, openView, sealView, type View } from '../view.ts';
 import { inboxSecretOf, linkKeysOf } from './views.ts';
+import { RequestQueue } from '../queue.ts';
 
 export class LinkMailboxes {
+  readonly id: string;
+  readonly queue: RequestQueue;
   readonly secret: Uint8Array;
   /** Undefined: the host has no view. */
   published: Awaited<ReturnType<typeof openView>> | undefined;
@@ -25,9 +28,15 @@ export class LinkMailboxes {
     this.#tools = tools;
     this.#host = host;
     this.#keys = linkKeysOf(id, secret);
+    this.id = id;
     this.secret = secret;
+    this.queue = new RequestQueue(tools, host, this.#keys);
   }
 
+  /** What guests see. */
+  get view(): View | undefined {
+    return typeof this.published === 'object' ? this.published : undefined;
+  }
   get answers(): SignedAnswer[] {
     return [...this.#inbox.values()].filter(answer => answer !== undefined);
   }
@@ -37,7 +46,6 @@ export class LinkMailboxes {
     const parts = await fetchParts(
       this.#host,
       viewTokenOf(this.#keys),
-      true,
       ({ owner, id }) => owner === publisher && id !== this.#viewPart,
     );
     const part = parts.findLast(({ owner }) => owner === publisher);
@@ -51,7 +59,6 @@ export class LinkMailboxes {
     const parts = await fetchParts(
       this.#host,
       inboxTokenOf(this.#keys),
-      true,
       ({ id, size }) => size <= guestLimits.answerBytes && !this.#inbox.has(id),
     );
     const inbox = new Map<string, SignedAnswer | undefined>();

@@ -1,12 +1,16 @@
 /** Guests in a poll: from their answers to ballots, and from the poll to a view. */
 import type { Document } from '../../crdt/document/document.ts';
-import { keyOf } from '../../ui/values.ts';
+import { cleanTitle, keyOf } from '../../ui/values.ts';
 import { countOfReply, readResult, type Respondent } from '../../workspace/model/date-poll.ts';
 import { setMember } from '../../workspace/model/edits.ts';
 import type { Directory } from '../../workspace/model/people.ts';
-import { ballotOf, isDatePoll, readPoll } from '../../workspace/model/poll.ts';
+import { ballotOf, isDatePoll, pollTree, readPoll, type Poll } from '../../workspace/model/poll.ts';
+import { formerTitle, recordAgreed } from '../../workspace/model/agreed.ts';
+import { nodeHashOf } from '../answer.ts';
+import type { SignedAnswer } from '../sealed-answer.ts';
+import type { Receipt, View } from '../view.ts';
 import { guestLimits } from '../limits.ts';
-import { itemIdsOf, itemOf } from './items.ts';
+import { formerTitleIn, itemIdsOf, itemOf } from './items.ts';
 import { copyName, plainName, profileOf, type Guest } from './records.ts';
 import type { Shown, Unfit } from './views.ts';
 
@@ -36,11 +40,49 @@ export function ballotReconciler(document: Document): (guest: Guest) => void {
   };
 }
 
+/** Returns the edit that notes the titles under which a guest has answered `view`, where they matter (GUEST16). */
+export function pollTitleRecorder(document: Document, view: View): (signed: SignedAnswer) => void {
+  const shown = readPoll(document).answers.map(answer => ({
+    node: answer.id,
+    title: answer.title,
+    former: formerTitleIn(view, answer),
+  }));
+  return ({ id }) => {
+    for (const { node, title, former } of [
+      ...shown,
+      { node: undefined, title: view.title, former: undefined },
+    ])
+      if ((former ?? formerTitle(document, node, id)) !== undefined)
+        recordAgreed(document, node, id, former ?? title);
+  };
+}
+
+/** Returns a function that lists the choices which were renamed or deleted since a guest replied to them. */
+function changeFinder(document: Document, { answers }: Poll): (guest: Guest) => Receipt['changes'] {
+  const tree = document.tree(pollTree);
+  const live = answers.map(answer => ({ ...answer, ids: itemIdsOf(answer), item: itemOf(answer).id }));
+  const deleted = tree.children('trash').map(id => itemOf({ id, title: cleanTitle(tree.get(id, 'title')) }));
+  return ({ id: guest, replies }) => {
+    const replied = new Set(Object.keys(replies).map(nodeHashOf));
+    const changes = [
+      ...live.flatMap(({ id, ids, item, title }) => {
+        const was = ids.some(one => replied.has(nodeHashOf(one)))
+          ? formerTitle(document, id, guest, title)
+          : undefined;
+        return was === undefined ? [] : { was, item };
+      }),
+      ...deleted.flatMap(({ id, label }) => (replied.has(nodeHashOf(id)) ? { was: label } : [])),
+    ];
+    return changes.length > 0 ? changes : undefined;
+  };
+}
+
 export function showPoll(document: Document, directory: Directory, showsNames: boolean): Shown | Unfit {
   const poll = readResult(document, directory);
   const { answers, people } = poll;
   if (poll.by === 'tally') return 'tally';
   if (answers.length > guestLimits.pollAnswers) return 'too-large';
+  const changesOf = changeFinder(document, poll);
   const lettersOf = (person: Respondent | undefined): string =>
     answers.map(({ key }) => person?.replies.get(key)?.charAt(0) ?? '-').join('');
   return {
@@ -63,6 +105,10 @@ export function showPoll(document: Document, directory: Directory, showsNames: b
             .sort()
         : [],
     },
-    receiptOf: ({ id }) => ({ replies: lettersOf(people.find(({ deviceId }) => deviceId === id)) }),
+    receiptOf: (guest, title) => ({
+      replies: lettersOf(people.find(({ deviceId }) => deviceId === guest.id)),
+      changes: changesOf(guest),
+      titleWas: formerTitle(document, undefined, guest.id, title),
+    }),
   };
 }

@@ -60,10 +60,18 @@ export class PublishingKeys {
   async missingBoxes(id: string, key: Uint8Array): Promise<Map<string, Uint8Array>> {
     const own = [...this.#own()].map(([name, { sealingKey }]) => [name, sealingKey] as const);
     const boxes = new Map<string, Uint8Array>();
-    for (const [name, sealingKey] of [...own, ...(await this.#otherWriters())])
+    for (const [name, sealingKey] of [...own, ...(await this.#otherWriters()), ...this.#codes()])
       if (!entryOf(this.#catalogue.document, id).has(`key/${name}`))
         boxes.set(`key/${name}`, await sealBox(this.#tools, sealingKey, { key: toHex(key) }));
     return boxes;
+  }
+
+  /** The writers' recovery codes: a recovered device may have no other writer to get the key from. */
+  #codes(): (readonly [string, Uint8Array])[] {
+    const registered = this.#runtime.locks.loaded?.codes.all() ?? [];
+    return registered
+      .map(({ key }) => [key.signingKey, fromHex(key.sealingKey)] as const)
+      .filter(([, key]) => !isWeakSealingKey(key));
   }
 
   async #otherWriters(): Promise<(readonly [string, Uint8Array])[]> {

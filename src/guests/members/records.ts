@@ -5,13 +5,15 @@
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
-import { blankAnswer, parseAnswer, type GuestAnswer } from '../answer.ts';
+import { blankAnswer, nameKeyOf, parseAnswer, type GuestAnswer } from '../answer.ts';
 import { guestLimits } from '../limits.ts';
 import type { SignedAnswer } from '../sealed-answer.ts';
 
 export interface Guest extends GuestAnswer {
   readonly id: DeviceId;
   readonly receivedMs: number;
+  /** For each request, a time that gives its place in line. Answers that 1.1 took in have none. */
+  readonly askedMs?: readonly number[];
   /** Then its answer is empty. */
   readonly isRemoved: boolean;
 }
@@ -32,10 +34,11 @@ export function readGuest(document: Document, id: DeviceId): Guest | undefined {
   if (key.endsWith(removal))
     return { ...blankAnswer, id, revision: revisionOf(document, id), receivedMs: 0, isRemoved: true };
   const value = versions.get(key);
-  const [json, receivedMs] = Array.isArray(value) ? (value as readonly Value[]) : [];
+  const [json, receivedMs, times] = Array.isArray(value) ? (value as readonly Value[]) : [];
+  const askedMs = Array.isArray(times) && times.every(time => typeof time === 'number') ? times : [];
   const answer = typeof json === 'string' ? parseAnswer(json) : undefined;
   return answer && typeof receivedMs === 'number'
-    ? { ...answer, id, receivedMs, isRemoved: false }
+    ? { ...answer, id, receivedMs, askedMs, isRemoved: false }
     : undefined;
 }
 
@@ -44,6 +47,20 @@ export const readGuests = (document: Document): Guest[] =>
   (guestsOf(document).keys().filter(isGuestId) as DeviceId[])
     .flatMap(id => readGuest(document, id) ?? [])
     .sort((a, b) => a.receivedMs - b.receivedMs);
+
+export const isWithdrawn = ({ replies, requests }: Guest): boolean =>
+  Object.keys(replies).length + requests.length === 0;
+
+/** The names that a guest shares with another guest or a member. They may be one person, who then counts twice. */
+export function sharedNames(guests: readonly Guest[], members: readonly string[]): string[] {
+  const seen = new Set(members.map(nameKeyOf));
+  const shared = new Map<string, string>();
+  for (const { name } of guests.filter(guest => !isWithdrawn(guest))) {
+    if (seen.has(nameKeyOf(name))) shared.set(nameKeyOf(name), name);
+    seen.add(nameKeyOf(name));
+  }
+  return [...shared.values()];
+}
 
 /** Whether the document can take an answer of this guest or, without `id`, of a new one. */
 export function hasRoom(document: Document, id?: DeviceId): boolean {
@@ -59,10 +76,11 @@ export function storeAnswer(
   document: Document,
   { id, answer, hash }: SignedAnswer,
   receivedMs: number,
+  askedMs: readonly number[],
 ): void {
   guestsOf(document)
     .map(id)
-    .set(keyOf(answer.revision, hash), [JSON.stringify(answer), receivedMs]);
+    .set(keyOf(answer.revision, hash), [JSON.stringify(answer), receivedMs, askedMs]);
 }
 
 /** GUEST10. */

@@ -23,8 +23,7 @@ import type { Directory } from '../../workspace/model/people.ts';
 import { encodeFragment, keyBytes, viewTokenOf, type Tools } from '../keys.ts';
 import { guestLimits } from '../limits.ts';
 import { HostFailure, signPut, type Host } from '../parts.ts';
-import type { SignedAnswer } from '../sealed-answer.ts';
-import { endingOf, type View } from '../view.ts';
+import { endingOf, isClosed, type View } from '../view.ts';
 import { sendEnding } from './endings.ts';
 import { LinkMailboxes } from './link-mailboxes.ts';
 import {
@@ -36,17 +35,22 @@ import {
   readGuestLinks,
   type GuestLink,
 } from './links.ts';
-import { ballotReconciler } from './poll.ts';
+import { InboxWatches } from './inbox-watches.ts';
+import { dueFilter, noteClosing, reconcile, storeAnswers, type Answerable } from './intake.ts';
+import { withoutInvitations } from './invitations.ts';
 import { PublishingKeys } from './publishing-keys.ts';
-import { deleteSuperseded, hasRoom, markRemoved, readGuests, revisionOf, storeAnswer } from './records.ts';
-import { wishReconciler } from './sheet.ts';
+import { markRemoved } from './records.ts';
 import { linkKeysOf, pageCopyOf, viewOf, type PageCopy, type Unfit } from './views.ts';
 import { RecurringJob } from '../../space/runtime/jobs.ts';
 import { TransientFailure } from '../../space/runtime/failures.ts';
+import { bellsOf } from '../../workspace/model/bells.ts';
+import { decidersOf } from '../../space/services/decisions.ts';
 
 const roundEveryMs = 15_000;
 /** After a change, so that several are published at once. */
 const soonMs = 2000;
+/** After an answer or a decision, for which a guest is waiting. */
+const promptMs = 200;
 /** An unchanged view is published again, so that its age tells guests when a member last looked. */
 const renewAfterMs = 600_000;
 const storedWithinMs = 2000;
@@ -80,6 +84,9 @@ export class GuestService implements Service {
   /** The documents that have not changed since their guests were reconciled. */
   readonly #reconciled = new Set<DocumentId>();
   readonly #subscribers = new Set<() => void>();
+  readonly #watches: InboxWatches;
+  /** The links that take answers, as of the last round. */
+  #answered: readonly GuestLink[] = [];
   #loaded: { readonly tools: Tools; readonly keys: PublishingKeys } | undefined;
   /** The rounds of the current replica. */
   #job: RecurringJob;
@@ -90,6 +97,7 @@ export class GuestService implements Service {
     this.#runtime = runtime;
     this.#sources = sources;
     this.#job = this.#newJob();
+    this.#watches = new InboxWatches(runtime, () => this.#job.runWithin(promptMs));
     this.#catalogue = runtime.documents.valuesOf(catalogueIdOf(nobleCrypto, runtime.spaceId));
     this.#host = request => sources.mailbox.request(request);
     const decisionsId = decisionRecordIdOf(nobleCrypto, runtime.spaceId);
@@ -98,7 +106,7 @@ export class GuestService implements Service {
       if (id === this.#catalogue.documentId) this.#job.runWithin(soonMs);
       if (id !== decisionsId) return;
       for (const { documentId } of this.links)
-        if (this.#kindOf(documentId) === 'bookings') this.#outdate(documentId);
+        if (this.#kindOf(documentId) === 'bookings') this.#outdate(documentId, promptMs);
     });
     // Erasing deletes the keys of the inboxes, so what waits there is taken in first.
     runtime.locks.catchUp = async () => {
@@ -118,6 +126,10 @@ export class GuestService implements Service {
   /** A view is about to be published. */
   get isSending(): boolean {
     return this.#mayWrite && this.links.some(({ id }) => this.#statuses.get(id) === 'publishing');
+  }
+  /** For how long the host keeps a link that nobody opens. */
+  get keptDays(): number {
+    return this.#sources.mailbox.host.keptDays;
   }
   /** What follows `guest.html#`. */
   fragmentOf({ id, secret }: GuestLink): string {
@@ -164,7 +176,7 @@ export class GuestService implements Service {
     this.#catalogue.transact(catalogue => {
       addGuestLink(catalogue, link);
       for (const [name, box] of boxes) entryOf(catalogue, id).set(name, box);
-      if (page) entryOf(catalogue, id).set('page', JSON.stringify(page));
+      if (page) entryOf(catalogue, id).set('page', JSON.stringify(withoutInvitations(page)));
     });
     mailbox.setOn(true);
     this.#statuses.set(id, 'publishing');
@@ -175,7 +187,9 @@ export class GuestService implements Service {
   async updatePage(link: GuestLink, page: PageCopy): Promise<LinkRefusal | undefined> {
     const { unfit } = await this.#viewOf(link, { secret: link.secret ?? new Uint8Array(), read: [] }, page);
     if (unfit !== undefined || !this.#mayWrite) return unfit ?? 'not-writer';
-    this.#catalogue.transact(catalogue => void entryOf(catalogue, link.id).set('page', JSON.stringify(page)));
+    this.#catalogue.transact(
+      catalogue => void entryOf(catalogue, link.id).set('page', JSON.stringify(withoutInvitations(page))),
+    );
     this.#outdate(link.documentId);
     void this.sync();
     return undefined;
@@ -204,6 +218,7 @@ export class GuestService implements Service {
       this.#isWaiting = !this.#isReady;
       if (this.#isWaiting) return;
       await this.#round(signal).finally(() => this.#notify());
+      this.#answered = this.links.filter(({ documentId }) => this.#kindOf(documentId) !== undefined);
       job.runWithin(roundEveryMs);
     });
     return job;
@@ -213,6 +228,7 @@ export class GuestService implements Service {
   }
 
   tick(): void {
+    this.#watches.update(this.#answered, this.#sources.mailbox.host.watchable);
     if (this.#isWaiting && this.#isReady) void this.sync();
   }
   /** A page that is hidden may be about to close. */
@@ -225,11 +241,11 @@ export class GuestService implements Service {
     this.#isWaiting = true;
   }
 
-  #outdate(documentId: DocumentId): void {
+  #outdate(documentId: DocumentId, withinMs = soonMs): void {
     for (const link of this.links)
       if (link.documentId === documentId && this.statusOf(link) === 'published')
         this.#statuses.set(link.id, 'publishing');
-    this.#job.runWithin(soonMs);
+    this.#job.runWithin(withinMs);
     this.#notify();
   }
   #notify(): void {
@@ -321,6 +337,11 @@ export class GuestService implements Service {
       return 'publishing';
     }
     await this.#takeIn(link, mailboxes, signal);
+    const wasOpen = mailboxes.view === undefined || !isClosed(mailboxes.view);
+    const status = await this.#publish(link, mailboxes, signal);
+    if (!wasOpen || mailboxes.view === undefined || !isClosed(mailboxes.view)) return status;
+    // Guests could answer until just now (GUEST6).
+    await this.#takeIn(link, mailboxes, signal);
     return this.#publish(link, mailboxes, signal);
   }
 
@@ -378,28 +399,26 @@ export class GuestService implements Service {
       directory,
       decisions,
       curves,
+      bells: bellsOf(catalogue, decidersOf(this.#runtime), 'request'),
       nowMs: this.#wallMs,
     });
   }
 
   async #takeIn({ id, documentId }: GuestLink, mailboxes: LinkMailboxes, signal: AbortSignal): Promise<void> {
-    if (this.#kindOf(documentId) === undefined) return;
-    const values = this.#runtime.documents.valuesOf(documentId);
-    const isDue = ({ id: guest, answer }: SignedAnswer): boolean =>
-      answer.revision > revisionOf(values.document, guest) &&
-      !Array.isArray(values.document.root.get('closed')) &&
-      hasRoom(values.document, guest);
+    const target = this.#answerable(documentId);
+    if (target === undefined) return;
     await mailboxes.fetchInbox();
-    if (!mailboxes.answers.some(isDue)) return;
-    // Another writer may have taken them in, removed them, or erased them.
-    await this.#sources.mailbox.catchUp();
+    if (mailboxes.answers.some(dueFilter(target, mailboxes))) {
+      if (target.kind === 'bookings') await mailboxes.queue.fetch();
+      // Another writer may have taken them in, removed them, or erased them.
+      await this.#sources.mailbox.catchUp();
+      signal.throwIfAborted();
+      if (!entryOf(this.#catalogue.document, id).has('secret')) return;
+      storeAnswers(target, mailboxes);
+      this.#reconcile(documentId);
+    }
     signal.throwIfAborted();
-    if (!entryOf(this.#catalogue.document, id).has('secret')) return;
-    // The earliest request for a place is decided first, so the times follow the inbox's order.
-    let receivedMs = Math.max(this.#wallMs, readGuests(values.document).at(-1)?.receivedMs ?? 0);
-    for (const signed of mailboxes.answers)
-      if (isDue(signed)) this.#transact(documentId, document => storeAnswer(document, signed, ++receivedMs));
-    this.#reconcile(documentId);
+    noteClosing(target, mailboxes);
   }
 
   /** GUEST11. The secret stays until the host has the ending, so that no answer is left behind. */
@@ -418,6 +437,20 @@ export class GuestService implements Service {
     return kind === 'poll' || kind === 'bookings' ? kind : undefined;
   }
 
+  #answerable(documentId: DocumentId): Answerable | undefined {
+    const kind = this.#kindOf(documentId);
+    const document = this.#runtime.replica.document(documentId);
+    return (
+      kind && {
+        kind,
+        documentId,
+        document,
+        nowMs: this.#wallMs,
+        transact: edit => this.#transact(documentId, edit),
+      }
+    );
+  }
+
   /** GUEST5. It goes on after the link has ended, since a writer that was away may still bring older answers. */
   #reconcile(documentId: DocumentId): void {
     const kind = this.#kindOf(documentId);
@@ -427,13 +460,8 @@ export class GuestService implements Service {
     if (hasGuests !== (document.root.get(hasGuestsKey) === true))
       this.#transact(documentId, ({ root }) => void root.set(hasGuestsKey, hasGuests));
     if (this.#reconciled.has(documentId)) return;
-    const reconcile =
-      kind === 'poll' ? ballotReconciler(document) : wishReconciler(document, documentId, this.#wallMs);
-    for (const guest of readGuests(document))
-      this.#transact(documentId, () => {
-        deleteSuperseded(document, guest.id);
-        reconcile(guest);
-      });
+    const target = this.#answerable(documentId);
+    if (target !== undefined) reconcile(target);
     this.#reconciled.add(documentId);
   }
 }

@@ -10,30 +10,55 @@ import {
 } from '../../bookings/booking-sheet.ts';
 import { conflictsIn } from '../../bookings/conflicts.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { recordAgreed } from '../../workspace/model/agreed.ts';
+import { formerTitle, recordAgreed } from '../../workspace/model/agreed.ts';
 import { limitOf } from '../../workspace/model/allowance.ts';
 import type { Directory } from '../../workspace/model/people.ts';
 import { isPast, readSheet, waitersIn } from '../../workspace/model/sheet.ts';
 import { nodeHashOf, requestKeyOf, type GuestRequest } from '../answer.ts';
 import { guestLimits } from '../limits.ts';
-import type { RequestState, Slot } from '../view.ts';
-import { hashOf, itemIdsOf, itemOf } from './items.ts';
+import type { RequestState, Slot, View } from '../view.ts';
+import { hashOf } from '../keys.ts';
+import type { SignedAnswer } from '../sealed-answer.ts';
+import { formerTitleIn, itemIdsOf, itemOf } from './items.ts';
 import { copyName, plainName, profileOf, type Guest } from './records.ts';
 import type { Shown, Unfit } from './views.ts';
 
 /** Every writer derives the same name, and the group decides a name once (GUEST5). */
-const wishNameOf = ({ id }: Guest, request: GuestRequest): string =>
+const wishNameOf = ({ id }: Pick<Guest, 'id'>, request: GuestRequest): string =>
   `${id}.${hashOf(requestKeyOf(request), 16)}`;
 
 const limitPerGuest = (document: Document): number =>
   Math.min(limitOf(document) || Infinity, guestLimits.requestsPerGuest);
 
-/** Returns the edit that makes one guest's wishes equal their answer. It writes only what differs. */
+/** Returns the edit that notes the titles under which a guest saw slots that have been renamed since `view` (GUEST16). */
+export function sheetTitleRecorder(
+  document: Document,
+  documentId: DocumentId,
+  view: View,
+): (signed: SignedAnswer) => void {
+  const slots = new Map(readBookings(document, documentId).bookables.map(slot => [itemOf(slot).id, slot]));
+  return signed => {
+    for (const request of signed.answer.requests) {
+      const slot = slots.get(request.item);
+      const former = slot && formerTitleIn(view, slot);
+      const name = wishNameOf(signed, request);
+      if (former !== undefined && !document.map('wishes').has(name))
+        recordAgreed(document, slot?.id, name, former);
+    }
+  };
+}
+
+export interface NewWish {
+  readonly wallMs: number;
+  readonly add: () => void;
+}
+
+/** Returns the edit that withdraws the wishes which a guest's answer lacks, and lists those that are to be added. */
 export function wishReconciler(
   document: Document,
   documentId: DocumentId,
   nowMs: number,
-): (guest: Guest) => void {
+): (guest: Guest) => NewWish[] {
   const { bookables, wishes } = readBookings(document, documentId);
   const coming = bookables.filter(slot => !isPast(slot, nowMs));
   const slots = new Map(coming.flatMap(slot => itemIdsOf(slot).map(id => [id, slot] as const)));
@@ -55,22 +80,28 @@ export function wishReconciler(
     const counting = [...asked].filter(([, { item }]) => nodes.has(nodeHashOf(item)));
     const absent = counting.filter(([name]) => !document.map('wishes').has(name));
     let allowed = limitPerGuest(document) - (counting.length - absent.length);
+    const added: NewWish[] = [];
     for (const [name, request] of absent) {
       const bookable = slots.get(request.item);
       if (bookable === undefined || request.place > bookable.places || allowed <= 0 || room <= 0) continue;
       const place = { slot: 1, tickets: 0, seats: request.place }[bookable.kind];
-      addWish(document, {
-        ...profileOf(guest),
-        deviceId: guest.id,
-        bookable,
-        place,
-        wallMs: guest.receivedMs,
-        random: name,
-      });
-      recordAgreed(document, bookable.id, name, bookable.title);
+      const wallMs = guest.askedMs?.[guest.requests.indexOf(request)] ?? guest.receivedMs;
+      const add = (): void => {
+        addWish(document, {
+          ...profileOf(guest),
+          deviceId: guest.id,
+          bookable,
+          place,
+          wallMs,
+          random: name,
+        });
+        recordAgreed(document, bookable.id, name, formerTitle(document, bookable.id, name) ?? bookable.title);
+      };
+      added.push({ wallMs, add });
       allowed--;
       room--;
     }
+    return added;
   };
 }
 
@@ -90,6 +121,7 @@ export function showSheet(
   const byNode = new Map(
     sheet.bookables.flatMap(slot => itemIdsOf(slot).map(id => [nodeHashOf(id), slot] as const)),
   );
+  const deleted = new Map(sheet.deleted.map(slot => [nodeHashOf(itemOf(slot).id), slot]));
   const items = coming.map((slot): Slot => {
     const owners = ownersOf(decisions, slot);
     const booked = showsNames ? [...confirmedOf(decisions, slot, name => wishes.get(name)).values()] : [];
@@ -117,14 +149,22 @@ export function showSheet(
   };
   return {
     content: { kind: 'sheet', limit: limitPerGuest(document), items },
-    receiptOf: guest => ({
+    receiptOf: (guest, title) => ({
+      titleWas: guest.requests
+        .map(one => formerTitle(document, undefined, wishNameOf(guest, one), title))
+        .find(Boolean),
       requests: guest.requests.flatMap(request => {
         const slot = byNode.get(nodeHashOf(request.item));
         if (slot !== undefined && isPast(slot, nowMs)) return [];
         const shownAs = slot ? itemOf(slot).id : request.item;
+        const name = wishNameOf(guest, request);
+        const gone = deleted.get(nodeHashOf(request.item));
         return {
           ...request,
-          state: stateOf(wishNameOf(guest, request)),
+          state: stateOf(name),
+          was: slot
+            ? formerTitle(document, slot.id, name, slot.title)
+            : gone && (formerTitle(document, gone.id, name) ?? gone.title),
           ...(shownAs !== request.item && { shownAs }),
         };
       }),

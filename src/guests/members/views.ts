@@ -5,10 +5,10 @@ import type { Document } from '../../crdt/document/document.ts';
 import type { Curves } from '../../sync/locks/curves.ts';
 import { cleanTitle } from '../../ui/values.ts';
 import type { Directory } from '../../workspace/model/people.ts';
-import { derive, type LinkKeys } from '../keys.ts';
+import { derive, subjectOf, type LinkKeys } from '../keys.ts';
 import { guestLimits } from '../limits.ts';
 import { fits, receiptKeyOf, type Content, type PageNode, type Receipt, type View } from '../view.ts';
-import { hashOf } from './items.ts';
+import { withoutInvitations } from './invitations.ts';
 import { entryOf, type GuestLink } from './links.ts';
 import { showPoll } from './poll.ts';
 import { hasRoom, readGuests, type Guest } from './records.ts';
@@ -16,7 +16,7 @@ import { showSheet } from './sheet.ts';
 
 export interface Shown {
   readonly content: Content;
-  readonly receiptOf: (guest: Guest) => Pick<Receipt, 'replies' | 'requests'>;
+  readonly receiptOf: (guest: Guest, title: string) => Omit<Receipt, 'revision'>;
 }
 /** Why a document cannot be shown to guests. */
 export type Unfit = 'too-large' | 'tally' | 'kind';
@@ -54,6 +54,7 @@ export interface ViewSource {
   readonly decisions: Decisions;
   readonly curves: Curves;
   readonly read: View['read'];
+  readonly bells: readonly string[];
   readonly nowMs: number;
 }
 
@@ -68,13 +69,14 @@ function show({ link, catalogue, document, page, directory, decisions, nowMs }: 
 
 /** The view of an unfit document says only that it is paused (GUEST13). */
 export function viewOf(source: ViewSource): { readonly view: View; readonly unfit?: Unfit } {
-  const { link, secret, catalogue, document, page, curves, read, nowMs } = source;
+  const { link, secret, catalogue, document, page, curves, read, bells, nowMs } = source;
+  const title = cleanTitle(page?.title ?? catalogue.map('documents').map(link.documentId).get('title'));
   const paused: View = {
     sequence: nowMs,
     atMs: nowMs,
-    subject: hashOf(link.documentId, 32),
+    subject: subjectOf(link.documentId),
     inboxKey: toHex(curves.sealingKeyOf(inboxSecretOf(secret))),
-    title: cleanTitle(page?.title ?? catalogue.map('documents').map(link.documentId).get('title')),
+    title: withoutInvitations(title),
     showsNames: link.showsNames,
     isFull: !hasRoom(document),
     content: { kind: 'paused' },
@@ -88,8 +90,15 @@ export function viewOf(source: ViewSource): { readonly view: View; readonly unfi
     .sort((a, b) => (a.id < b.id ? -1 : 1))
     .map((guest): [string, Receipt] => [
       receiptKeyOf(guest.id),
-      { revision: guest.revision, ...(guest.isRemoved ? { isRemoved: true } : shown.receiptOf(guest)) },
+      {
+        revision: guest.revision,
+        ...(guest.isRemoved ? { isRemoved: true } : shown.receiptOf(guest, title)),
+      },
     ]);
-  const view = { ...paused, content: shown.content, receipts: Object.fromEntries(receipts) };
+  const view = {
+    ...paused,
+    ...withoutInvitations({ content: shown.content, receipts: Object.fromEntries(receipts) }),
+    ...(shown.content.kind === 'sheet' && bells.length > 0 && { bells }),
+  };
   return fits(view) ? { view } : { view: paused, unfit: 'too-large' };
 }

@@ -8,18 +8,20 @@ import { decodeFragment } from '../keys.ts';
 import type { Host } from '../parts.ts';
 import { GuestScreen, showMessage } from './screen.ts';
 import { language, words } from './words.ts';
+import { ring } from '../../push/client.ts';
 import '../../ui/tokens.css';
 import './guest.css';
 
-/** Doubling after each answer. 200 guests behind one address stay within the host's default rate. */
-const pollMs = { first: 4000, waiting: 20_000, idle: 60_000 };
+/** Quick at first, for an organiser who is online. 200 guests behind one address stay within the host's default rate. */
+const pollMs = { first: 500, waiting: 20_000, idle: 60_000 };
+const pollGrowth = 1.3;
 
 /** The page's own server or, of those that its host has named, the one that has the view. */
-function pageHost(): Host {
+function pageHost(): Pick<GuestPorts, 'host' | 'ring'> {
   const setting = document.querySelector<HTMLMetaElement>('meta[name="peerloom-signaling"]');
   const own = setting?.dataset.static === undefined ? [location.href] : [];
   let servers = [...own, ...(setting?.content.match(/\S+/g) ?? [])];
-  return async request => {
+  const host: Host = async request => {
     let best: Awaited<ReturnType<Host>> = { type: 'refused', reason: 'not-offered' };
     for (const server of servers) {
       const reply = await requestOf(server, request, new AbortController().signal);
@@ -31,6 +33,7 @@ function pageHost(): Host {
     }
     return best;
   };
+  return { host, ring: bell => ring(servers[0] ?? location.href, bell) };
 }
 
 /** What the browser refuses to store lasts as long as the page. */
@@ -52,17 +55,22 @@ function start(root: HTMLElement): void {
   }
   const randomBytes = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length));
   const client = new GuestClient(
-    { curves: nobleCurves, cipher: aesGcm, randomBytes, host: pageHost(), storage: pageStorage() },
+    { curves: nobleCurves, cipher: aesGcm, randomBytes, ...pageHost(), storage: pageStorage() },
     link,
   );
   let timer: number | undefined;
   const pollIn = (ms: number): void => {
     clearTimeout(timer);
-    timer = window.setTimeout(() => void poll(2 * ms), ms);
+    timer = window.setTimeout(() => void poll(pollGrowth * ms), ms);
   };
   const screen = new GuestScreen(root, client, () => pollIn(pollMs.first));
   const poll = async (nextMs = pollMs.waiting): Promise<void> => {
-    if (document.hidden && client.state !== 'loading' && client.delivery !== 'unsent') return;
+    if (
+      document.hidden &&
+      client.state !== 'loading' &&
+      !client.people.some(({ delivery }) => delivery === 'unsent')
+    )
+      return;
     try {
       await client.refresh();
       screen.render();
@@ -73,9 +81,10 @@ function start(root: HTMLElement): void {
     }
     const isWaiting =
       client.state !== 'open' ||
-      client.delivery === 'sent' ||
-      client.delivery === 'unsent' ||
-      client.requests.some(({ state }) => state === 'received');
+      client.people.some(
+        ({ delivery, requests }) =>
+          delivery === 'sent' || delivery === 'unsent' || requests.some(({ state }) => state === 'received'),
+      );
     if (client.state !== 'ended') pollIn(isWaiting ? Math.min(nextMs, pollMs.waiting) : pollMs.idle);
   };
   document.addEventListener('visibilitychange', () => void poll());

@@ -3,6 +3,7 @@ import { html, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { safeHref } from '../../workspace/export/safe-href.ts';
 import type { PageNode } from '../view.ts';
+import { withAddresses } from '../../workspace/export/bare-address.ts';
 
 const blocks = /^(?:h[1-6]|p|ul|ol|blockquote|pre|div|table)$/;
 const others = /^(?:li|thead|tbody|tr|th|td|hr|br|a|em|strong|del|s|code|sup|mark)$/;
@@ -22,5 +23,27 @@ function nodeOf(node: PageNode): Node | string {
   return element;
 }
 
-export const pageOf = (nodes: readonly PageNode[]): TemplateResult =>
-  html`<article>${guard([nodes], () => nodes.map(nodeOf))}</article>`;
+const textOf = (node: PageNode | undefined = ''): string =>
+  typeof node === 'string' ? node : node[1].map(textOf).join('');
+
+/** A page's title is usually its first line, which must not show twice. */
+export function pageOf(title: string, nodes: readonly PageNode[]): TemplateResult {
+  const [first = '', ...rest] = nodes;
+  const letters = (text: string): string => text.replace(/[\s…]/g, '');
+  const isTitle =
+    typeof first !== 'string' && /^(?:p|h\d)$/.test(first[0]) && letters(textOf(first)) === letters(title);
+  const beginsWithTitle = first[0] === 'h1' || letters(textOf(first)).startsWith(letters(title));
+  const shown: readonly PageNode[] = isTitle
+    ? [['h1', first[1]], ...rest]
+    : beginsWithTitle
+      ? nodes
+      : [['h1', [title]], ...nodes];
+  return html`<article>${guard([nodes], () => shown.map(nodeOf))}</article>`;
+}
+
+export const descriptionOf = (description: string): TemplateResult => {
+  const nodes = withAddresses(description).map(({ text, href }): PageNode =>
+    href ? ['a', [text], href] : text,
+  );
+  return html`<p class="description" dir="auto">${guard([description], () => nodes.map(nodeOf))}</p>`;
+};

@@ -1,11 +1,31 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { GuestAnswer, GuestReply } from '../answer.ts';
-import type { PollContent } from '../view.ts';
+import type { PollContent, Receipt, View } from '../view.ts';
 import { titleOf } from './dates.ts';
 import { words } from './words.ts';
+import { calendarButton } from './calendar-button.ts';
 
 type Replies = GuestAnswer['replies'];
+
+/** The outcome, and what has changed since this person answered. */
+export function pollNewsOf(view: View, { items }: PollContent, receipt: Receipt | undefined): TemplateResult {
+  const chosen = items.find(({ isChosen }) => isChosen);
+  const changes = receipt?.changes?.map(({ was, item }) => {
+    const now = items.find(({ id }) => id === item);
+    return html`<p class="problem">
+      ${now ? words.changed(was, titleOf(now)) : words.deleted(was || words.untitled)}
+    </p>`;
+  });
+  return html`${
+    chosen &&
+    html`<div class="card safe">
+      <p><strong>${words.chosen}</strong></p>
+      <h2 dir="auto">${titleOf(chosen)}</h2>
+      ${calendarButton(view, chosen)}
+    </div>`
+  }${changes}`;
+}
 
 /** `hasAnswered`: dates without a reply are pointed out. Without `changed` nothing can be chosen. */
 export function pollOf(

@@ -1,15 +1,19 @@
 /** What every guest page has: the title, the view's age, the guest's name, and how far their answer has come. */
 import { html, nothing, render, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
 import { cleanGuestName, type GuestAnswer } from '../answer.ts';
 import type { GuestClient } from '../client.ts';
 import { guestLimits } from '../limits.ts';
 import type { PollContent, SheetContent, View } from '../view.ts';
 import { ageOf } from './dates.ts';
-import { pageOf } from './page.ts';
-import { pollOf } from './poll.ts';
+import { descriptionOf, pageOf } from './page.ts';
+import { pollNewsOf, pollOf } from './poll.ts';
 import { sheetOf } from './sheet.ts';
 import { stateLine } from './state-line.ts';
 import { words } from './words.ts';
+import type { GuestPerson } from '../person.ts';
+import { hrefInApp } from './member.ts';
+import { askWhoIsMeant, peopleOf } from './people.ts';
 
 export function showMessage(root: HTMLElement, message: string): void {
   document.title = 'Peerloom';
@@ -28,6 +32,8 @@ export class GuestScreen {
   #draft: { name?: string; replies?: GuestAnswer['replies'] } = {};
   #sending: 'idle' | 'busy' | 'refused' = 'idle';
   #isCopied = false;
+  /** `href`: of the document in the app, if this browser is a member's. */
+  #member: { readonly href: string | undefined; answersForOthers: boolean } | undefined;
 
   constructor(root: HTMLElement, client: GuestClient, answered: () => void) {
     this.#root = root;
@@ -43,11 +49,10 @@ export class GuestScreen {
     }
     const { content } = view;
     const title = view.title || words.untitled;
-    const hasHeading = content.kind === 'page' && content.nodes[0]?.[0] === 'h1';
     const isFull = failure?.endsWith('-full') === true;
     document.title = title;
     render(
-      html`${hasHeading ? nothing : html`<h1 dir="auto">${title}</h1>`}
+      html`${content.kind === 'page' ? nothing : html`<h1 dir="auto">${title}</h1>`}
         <p class="quiet">
           ${words.updated(ageOf(content.kind === 'page' ? content.atMs : view.atMs))}
           ${this.#client.waiting > 0 ? words.waiting(this.#client.waiting) : nothing}
@@ -55,7 +60,7 @@ export class GuestScreen {
         <div role="alert">
           ${failure && html`<p class="problem">${isFull ? words.hostFull : words.unreachable}</p>`}
         </div>
-        ${content.kind === 'page' ? pageOf(content.nodes) : content.kind === 'paused' ? html`<p>${words.paused}</p>` : this.#form(view, content)}
+        ${content.kind === 'page' ? pageOf(title, content.nodes) : content.kind === 'paused' ? html`<p>${words.paused}</p>` : this.#answering(view, content)}
         <footer class="quiet">${words.footer}</footer>`,
       this.#root,
     );
@@ -65,14 +70,29 @@ export class GuestScreen {
     return this.#draft.name ?? this.#client.answer.name;
   }
 
-  async #send(act: (name: string) => Promise<boolean>): Promise<void> {
-    const draft = this.#draft;
+  /** Under the name in the field. */
+  async #submit(act: (name: string) => Promise<boolean>): Promise<void> {
+    const client = this.#client;
+    const name = this.#name;
     const field = this.#root.querySelector<HTMLInputElement>('#name');
     field?.setCustomValidity(cleanGuestName(this.#name) === '' ? words.nameNeeded : '');
     if (this.#sending === 'busy' || field?.reportValidity() === false) return;
+    const meant = client.isOtherName(name) ? await askWhoIsMeant(client, name) : client.person;
+    if (meant === undefined) return;
+    client.person = meant;
+    await this.#send(() => act(name));
+  }
+  /** What is taken back is the shown person's, whatever is in the field. */
+  #takeBack(act: (name: string) => Promise<boolean>): void {
+    const { name } = this.#client.answer;
+    void (name === '' ? this.#submit(act) : this.#send(() => act(name)));
+  }
+  async #send(act: () => Promise<boolean>): Promise<void> {
+    if (this.#sending === 'busy') return;
+    const draft = this.#draft;
     this.#sending = 'busy';
     this.render();
-    const isTaken = await act(this.#name);
+    const isTaken = await act();
     this.#sending = isTaken ? 'idle' : 'refused';
     if (isTaken && this.#draft === draft) this.#draft = {};
     this.render();
@@ -83,17 +103,41 @@ export class GuestScreen {
     this.render();
   }
 
+  #choose(person: GuestPerson): void {
+    this.#client.person = person;
+    this.#draft = {};
+    this.#isCopied = false;
+    this.render();
+    if (person.delivery === 'none') this.#root.querySelector<HTMLElement>('#name')?.focus();
+  }
+
+  #answering(view: View, content: PollContent | SheetContent): TemplateResult {
+    const { people, person } = this.#client;
+    const titleWas = person.receipt?.titleWas;
+    this.#member ??= { href: hrefInApp(view.subject), answersForOthers: people.length > 0 };
+    const member = this.#member;
+    const forOthers = (): void => {
+      member.answersForOthers = true;
+      this.#choose(person);
+    };
+    return html`${titleWas && html`<p class="problem">${words.changed(titleWas, view.title)}</p>`}
+    ${content.kind === 'poll' ? [pollNewsOf(view, content, person.receipt), content.description && descriptionOf(content.description)] : nothing}
+    ${member.href && html`<p class="card">${words.member} <a href=${member.href}>${words.openInApp}</a></p>`}
+    ${member.href && !member.answersForOthers ? html`<button type="button" @click=${forOthers}>${words.someoneElse}</button>` : this.#form(view, content)}`;
+  }
+
   #form({ showsNames, isFull }: View, content: PollContent | SheetContent): TemplateResult {
     const client = this.#client;
+    const { receipt } = client.person;
     const isClosed = content.kind === 'poll' && content.isClosed;
-    const isLeftOut = isFull && (client.receipt === undefined || client.receipt.isRemoved === true);
+    const isLeftOut = isFull && (receipt === undefined || receipt.isRemoved === true);
     const mayAnswer = !isClosed && !isLeftOut;
     const replies = this.#draft.replies ?? client.answer.replies;
     const isRenamed = client.delivery !== 'none' && this.#name !== client.answer.name;
     const maySubmit = mayAnswer && (content.kind === 'poll' || isRenamed);
     const submit = (event: Event): void => {
       event.preventDefault();
-      if (maySubmit) void this.#send(name => client.reply(name, replies));
+      if (maySubmit) void this.#submit(name => client.reply(name, replies));
     };
     const typed = ({ currentTarget }: Event): void => {
       const field = currentTarget as HTMLInputElement;
@@ -101,7 +145,7 @@ export class GuestScreen {
       this.#edit({ name: field.value });
     };
     return html`<form novalidate aria-busy=${this.#sending === 'busy'} @submit=${submit}>
-        ${content.kind === 'poll' && content.description ? html`<p class="description" dir="auto">${content.description}</p>` : nothing}
+        ${peopleOf(client, !isClosed && !isFull, person => this.#choose(person))}
         ${
           mayAnswer
             ? html`<label for="name">${words.name}</label>
@@ -113,7 +157,7 @@ export class GuestScreen {
                   autocomplete="name"
                   aria-describedby="seen"
                   maxlength=${guestLimits.nameLength}
-                  .value=${this.#name}
+                  .value=${live(this.#name)}
                   @input=${typed}
                 />
                 <p id="seen" class="quiet">${showsNames ? words.namesShown : words.namesHidden}</p>`
@@ -127,18 +171,18 @@ export class GuestScreen {
                 client.delivery === 'received',
                 mayAnswer ? next => this.#edit({ replies: next }) : undefined,
               )
-            : sheetOf(content, client.requests, {
+            : sheetOf(content, client, {
                 book: mayAnswer
-                  ? (item, place) => void this.#send(name => client.book(name, item, place))
+                  ? (item, place) => void this.#submit(name => client.book(name, item, place))
                   : undefined,
-                cancel: request => void this.#send(name => client.cancel(name, request)),
+                cancel: request => this.#takeBack(name => client.cancel(name, request)),
               })
         }
         <div class="actions">
           ${maySubmit ? html`<button class="primary">${words.send}</button>` : nothing}
           ${
             mayAnswer && Object.keys(client.answer.replies).length > 0
-              ? html`<button type="button" @click=${() => void this.#send(name => client.reply(name, {}))}>
+              ? html`<button type="button" @click=${() => this.#takeBack(name => client.reply(name, {}))}>
                   ${words.withdraw}
                 </button>`
               : nothing
@@ -150,10 +194,13 @@ export class GuestScreen {
   }
 
   #delivery({ kind }: PollContent | SheetContent, mayAnswer: boolean): unknown {
-    const { delivery } = this.#client;
+    const { delivery, person, view } = this.#client;
+    // Until a member has seen it, it may be part of a closed poll's last intake.
+    const isSeen = view?.read.some(mark => person.sent?.part.startsWith(mark)) === true;
     if (this.#sending === 'refused') return html`<p class="problem">${words.tooMany}</p>`;
     if (delivery === 'none') return nothing;
-    if (!mayAnswer && (delivery === 'sent' || delivery === 'unsent')) return stateLine('uncounted');
+    if (!mayAnswer && ((delivery === 'sent' && isSeen) || delivery === 'unsent'))
+      return stateLine('uncounted');
     // In a sheet each request has a line of its own.
     if (kind === 'sheet')
       return delivery === 'removed' || delivery === 'unsent' ? stateLine(delivery) : nothing;

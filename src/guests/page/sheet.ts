@@ -1,7 +1,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { nodeHashOf } from '../answer.ts';
-import { stands, type ShownRequest } from '../client.ts';
+import type { GuestClient } from '../client.ts';
+import { stands, type ShownRequest } from '../person.ts';
+import { calendarButton } from './calendar-button.ts';
 import type { SheetContent, Slot } from '../view.ts';
 import { titleOf } from './dates.ts';
 import { stateLine } from './state-line.ts';
@@ -17,9 +19,10 @@ const isFor = ({ shownAs, item }: ShownRequest, { id }: Slot): boolean =>
 
 export function sheetOf(
   { items, limit }: SheetContent,
-  requests: readonly ShownRequest[],
+  client: GuestClient,
   { book, cancel }: Actions,
 ): TemplateResult {
+  const { requests, view } = client;
   // A view may be days old.
   const slots = items.filter(({ when }) => (when?.endMs ?? Infinity) > Date.now());
   const isAtLimit =
@@ -36,6 +39,10 @@ export function sheetOf(
     const title = titleOf(slot);
     const own = requests.filter(one => isFor(one, slot));
     const undecided = own.filter(one => stands(one) && one.state !== 'confirmed');
+    const waiting = client.waitingFor(id);
+    const askedFor = (seat: number): string =>
+      waiting.some(({ place }) => place === seat) ? ` (${words.asked})` : '';
+    const pending = waiting.length + undecided.filter(({ state }) => state !== 'conflict').length;
     const mayBook = book !== undefined && !isAtLimit && free > undecided.length;
     const seats =
       takenSeats &&
@@ -52,16 +59,19 @@ export function sheetOf(
       <div class="row">
         <div>
           <h2 dir="auto">${title}</h2>
-          <p class="quiet">${words.free(free, places)}${names.map(name => html` · <bdi>${name}</bdi>`)}</p>
+          <p class="quiet">
+            ${words.free(Math.max(0, free - pending), places)}${names.map(name => html` · <bdi>${name}</bdi>`)}
+          </p>
+          ${waiting.length > 0 && free > 0 ? html`<p class="waiting"><strong>${words.queued(waiting.length)}</strong></p>` : nothing}
         </div>
         ${
           mayBook && seats
             ? html`<select aria-label="${words.seat}: ${title}">
-                ${repeat(seats, String, seat => html`<option value=${seat}>${words.seat} ${seat}</option>`)}
+                ${repeat(seats, String, seat => html`<option value=${seat}>${words.seat} ${seat}${askedFor(seat)}</option>`)}
               </select>`
             : nothing
         }
-        ${mayBook ? html`<button type="button" class=${own.some(stands) ? '' : 'primary'} aria-label="${label}: ${title}" @click=${ask}>${label}</button>` : nothing}
+        ${mayBook ? html`<button type="button" class=${own.some(stands) || pending >= free ? '' : 'primary'} aria-label="${label}: ${title}" @click=${ask}>${label}</button>` : nothing}
       </div>
       <div aria-live="polite">
         ${own.map(
@@ -70,8 +80,10 @@ export function sheetOf(
                 ${stateLine(request.state, request.place > 0 ? `${words.seat} ${String(request.place)}: ` : '')}
                 ${cancelButton(request, title)}
               </div>
-              ${id.endsWith(request.item.slice(nodeHashOf(id).length)) ? nothing : html`<p class="problem">${words.moved}</p>`}`,
+              ${id.endsWith(request.item.slice(nodeHashOf(id).length)) ? nothing : html`<p class="problem">${words.moved}</p>`}
+              ${request.was && html`<p class="problem">${words.changed(request.was, title)}</p>`}`,
         )}
+        ${view && own.some(({ state }) => state === 'confirmed') ? calendarButton(view, slot) : nothing}
       </div>
     </li>`;
   };
@@ -83,8 +95,8 @@ export function sheetOf(
         .map(
           one =>
             html`<li class="row">
-              <p class="problem">${words.deleted}</p>
-              ${cancelButton(one, words.deleted)}
+              <p class="problem">${one.was ? words.deleted(one.was) : words.gone}</p>
+              ${cancelButton(one, one.was ?? words.gone)}
             </li>`,
         )}
       ${repeat(slots, ({ id }) => id, line)}

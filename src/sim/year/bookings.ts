@@ -114,16 +114,28 @@ export class Bookings {
   /** For a story in which nobody cancels or takes over. */
   neverTwice(shown: readonly Member[]): void {
     for (const booking of this.#all) {
-      if (booking.wasConfirmed || !shown.some(({ decisions }) => decisions.wish(booking.wish)?.type === 'confirmed')) continue;
+      if (
+        booking.wasConfirmed ||
+        !shown.some(({ decisions }) => decisions.wish(booking.wish)?.type === 'confirmed')
+      )
+        continue;
       const rival = this.#all.find(({ place, wasConfirmed }) => wasConfirmed && place === booking.place);
-      must(rival === undefined, 'no seat is confirmed twice', () => `${booking.member.name} and ${String(rival?.member.name)} have seat ${String(booking.place)}`);
+      must(
+        rival === undefined,
+        'no seat is confirmed twice',
+        () => `${booking.member.name} and ${String(rival?.member.name)} have seat ${String(booking.place)}`,
+      );
       booking.wasConfirmed = true;
       this.#count('seatChecks');
     }
   }
   answered(shown: readonly Member[]): void {
     for (const { member, wish } of this.#all)
-      must(!shown.includes(member) || member.decisions.wish(wish) !== undefined, 'a frozen tab blocks nothing', () => `${member.name} waits for a decision`);
+      must(
+        !shown.includes(member) || member.decisions.wish(wish) !== undefined,
+        'a frozen tab blocks nothing',
+        () => `${member.name} waits for a decision`,
+      );
   }
 
   afterStep(all: readonly Member[]): void {

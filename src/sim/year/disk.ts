@@ -148,7 +148,8 @@ export class VirtualDisk {
   }
 
   #write(transaction: StoreTransaction): CommitResult {
-    if ((transaction.fencingToken ?? this.fencingToken) !== this.fencingToken) return { ok: false, reason: 'closed' };
+    if ((transaction.fencingToken ?? this.fencingToken) !== this.fencingToken)
+      return { ok: false, reason: 'closed' };
     this.onCommit?.(transaction);
     if (transaction.durability === 'strict') this.sync();
     else {

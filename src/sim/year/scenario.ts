@@ -9,6 +9,8 @@ import { inSteps, type Story } from './steps.ts';
 import { violationIn } from './violation.ts';
 import { VirtualWorld } from './world.ts';
 import { planPhones, runPhones } from './tabs/phones.ts';
+import { planFamilies, runFamilies } from './families.ts';
+import type { Outcome } from '../checker.ts';
 
 export async function runYear(plan: YearPlan): Promise<Story> {
   const world = new VirtualWorld(plan.seed);
@@ -33,8 +35,8 @@ export async function runYear(plan: YearPlan): Promise<Story> {
 }
 
 const clubAct = inSteps(planYear, runYear);
-const peopleAct = inSteps(planPeople, runPeople);
-const phonesAct = inSteps(planPhones, runPhones);
+/** Each has a world of its own. */
+const acts = [clubAct, inSteps(planPeople, runPeople), inSteps(planPhones, runPhones), inSteps(planFamilies, runFamilies)];
 
 export const yearScenario: AsyncScenario = {
   name: 'year',
@@ -43,7 +45,7 @@ export const yearScenario: AsyncScenario = {
   needs: {
     ...fromSeeds(0, 'write', 'share', 'invite'),
     ...fromSeeds(20, ...features, 'expiries', 'canCloseChecks', 'removalChecks', 'goneChecks'),
-    ...fromSeeds(20, 'thefts', 'seatChecks', 'readChecks'),
+    ...fromSeeds(20, 'thefts', 'seatChecks', 'readChecks', 'queueChecks', 'childChecks', 'changeChecks'),
     ...fromSeeds(
       100,
       'safeChecks',
@@ -68,15 +70,20 @@ export const yearScenario: AsyncScenario = {
     ...fromSeeds(500, ...pairs),
   },
   swarm: { seeds: 16, minutes: 0 },
-  // Each act has a world of its own: the devices of one space, people with several of both, and the tabs of phones.
   run: async (...args) => {
-    let sum = await clubAct.run(...args);
-    for (const act of [peopleAct, phonesAct]) {
-      if (sum.violation !== undefined) break;
+    let sum: Outcome = { seed: args[0], violation: undefined, atMs: 0, counts: {}, hash: '' };
+    for (const act of acts) {
       const next = await act.run(...args);
-      sum = { ...next, hash: sum.hash, atMs: sum.atMs + next.atMs, counts: { ...next.counts, ...sum.counts } };
+      sum = { ...next, atMs: sum.atMs + next.atMs, counts: { ...next.counts, ...sum.counts }, hash: act === clubAct ? next.hash : sum.hash };
+      if (sum.violation !== undefined) break;
     }
     return sum;
   },
-  shrink: async (...args) => (await clubAct.shrink(...args)) ?? (await peopleAct.shrink(...args)) ?? phonesAct.shrink(...args),
+  shrink: async (...args) => {
+    for (const act of acts) {
+      const shrunk = await act.shrink(...args);
+      if (shrunk !== undefined) return shrunk;
+    }
+    return undefined;
+  },
 };

@@ -1,6 +1,6 @@
 /** What an empty device does with a recovery code. */
 import { fromHex } from '../../base/bytes.ts';
-import { type SpaceId, isId } from '../../base/ids.ts';
+import { type SpaceId, catalogueIdOf, isId } from '../../base/ids.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { MailboxFailure } from '../../mailbox/ports.ts';
 import type { Servers } from '../../net/webrtc/old-room.ts';
@@ -15,8 +15,9 @@ import { type RecoveryCode, placeOf } from './code.ts';
 import type { Registration } from './codes.ts';
 import { pointerWanted } from './places.ts';
 import { type Pointer, openPointer } from './pointer.ts';
-import { openBox, type Sealing } from './sealed-box.ts';
+import { openBox, sealBox, type Sealing } from './sealed-box.ts';
 import type { Replica } from '../../replica/replica.ts';
+import { entryOf, liveLinks } from '../../guests/members/links.ts';
 
 /** What a device needs before it has the space. */
 export interface Rendezvous
@@ -137,7 +138,21 @@ export async function claimSpace(
   if (isEnded()) return 'ended';
   const registrations = earlier();
   await codes.claim(code);
+  await inheritGuestLinks(runtime, code);
   return registrations;
+}
+
+/** Seals to this device the publishing keys that were sealed to its code (GUEST3). */
+async function inheritGuestLinks(runtime: SpaceRuntime, code: RecoveryCode): Promise<void> {
+  const { documents, platform, replica, spaceId } = runtime;
+  const tools = await rendezvousOf(runtime);
+  const catalogue = documents.valuesOf(catalogueIdOf(tools.crypto, spaceId));
+  for (const { id } of liveLinks(catalogue.document, replica.gate)) {
+    const box = entryOf(catalogue.document, id).get(`key/${code.key.signingKey}`);
+    if (!(box instanceof Uint8Array)) continue;
+    const own = await sealBox(tools, platform.device.sealingKey, await openBox(tools, code, box));
+    catalogue.transact(document => void entryOf(document, id).set(`key/${replica.deviceId}`, own));
+  }
 }
 
 /** With the connected peers or, once all have left, with what they had. */

@@ -23,7 +23,11 @@ export interface Contender extends JobSystem {
 }
 
 /** Waits for a lock or steals it, and holds it until `signal` aborts. Rejects if that happens first. */
-export async function acquire(contender: Contender, name: string, signal: AbortSignal): Promise<TabLock & { readonly isTheft: boolean }> {
+export async function acquire(
+  contender: Contender,
+  name: string,
+  signal: AbortSignal,
+): Promise<TabLock & { readonly isTheft: boolean }> {
   const { locks } = contender;
   const waiting = new Jobs(contender, signal);
   const queued = locks.request(name, { signal: waiting.signal });
@@ -52,7 +56,8 @@ export async function acquire(contender: Contender, name: string, signal: AbortS
 /** Runs `work` unless another tab is at it. A tab that thaws finishes its own, so it must be safe to run twice. */
 export async function inOneTab(locks: TabLocks, name: string, work: () => Promise<unknown>): Promise<void> {
   let lock = await locks.request(name, { ifAvailable: true });
-  if (lock === undefined && (await holderOf(locks, name)) === 'frozen') lock = await locks.request(name, { steal: true });
+  if (lock === undefined && (await holderOf(locks, name)) === 'frozen')
+    lock = await locks.request(name, { steal: true });
   if (lock !== undefined) await work().finally(() => lock.release());
 }
 

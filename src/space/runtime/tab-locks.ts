@@ -33,7 +33,8 @@ export interface Slot {
   release(): void;
 }
 
-export const slotLockOf = (spaceId: SpaceId, number: number): string => `peerloom/${spaceId}/${String(number)}`;
+export const slotLockOf = (spaceId: SpaceId, number: number): string =>
+  `peerloom/${spaceId}/${String(number)}`;
 
 /**
  * A tab claims the lowest free slot, and holds it while it lives. So reopening gives the same replica, and
@@ -48,7 +49,11 @@ export async function claimSlot(locks: TabLocks, spaceId: SpaceId): Promise<Slot
 }
 
 /** Undefined if this slot is taken. */
-export async function tryClaimSlot(locks: TabLocks, spaceId: SpaceId, number: number): Promise<Slot | undefined> {
+export async function tryClaimSlot(
+  locks: TabLocks,
+  spaceId: SpaceId,
+  number: number,
+): Promise<Slot | undefined> {
   // Nobody steals this one, so a frozen tab finds its log as it left it (AGREE38).
   const logLock = await locks.request(`peerloom/${spaceId}/log/${String(number)}`, { ifAvailable: true });
   const seatLock = logLock && (await locks.request(slotLockOf(spaceId, number), { ifAvailable: true }));

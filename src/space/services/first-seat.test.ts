@@ -18,7 +18,8 @@ function inBrowser(story: (first: Tab, open: () => Promise<Tab>, world: VirtualW
   };
   return world.run(async () => story(await open(), open, world));
 }
-const put = ({ group }: Tab, value: number) => new Promise(done => group.client.put('key', Uint8Array.of(value), done));
+const put = ({ group }: Tab, value: number) =>
+  new Promise(done => group.client.put('key', Uint8Array.of(value), done));
 const get = ({ group }: Tab) => new Promise(done => group.client.get('key', done));
 
 test('[AGREE35] a tab that answers keeps the first seat', () =>

@@ -139,7 +139,9 @@ export class SeatChooser {
   async #areOtherTabsLinked(): Promise<boolean> {
     const { tabs } = await this.#shared.locks.inspect(this.#lockName);
     const { replica } = this.#runtime;
-    const linked = replica.status().peers.filter(peer => peer.deviceId === replica.deviceId && peer.state === 'connected');
+    const linked = replica
+      .status()
+      .peers.filter(peer => peer.deviceId === replica.deviceId && peer.state === 'connected');
     return linked.length + 1 >= tabs;
   }
 }
@@ -148,5 +150,8 @@ function isUnchanged(before: Seat['stored'], now: Seat['stored']): boolean {
   const bytesOf = (stored: Seat['stored']) => rowsOfSeat(stored, 0).flatMap(({ key, value }) => [key, value]);
   const earlier = bytesOf(before);
   const later = bytesOf(now);
-  return earlier.length === later.length && earlier.every((bytes, at) => equalBytes(bytes, later[at] ?? new Uint8Array()));
+  return (
+    earlier.length === later.length &&
+    earlier.every((bytes, at) => equalBytes(bytes, later[at] ?? new Uint8Array()))
+  );
 }

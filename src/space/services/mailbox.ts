@@ -86,6 +86,10 @@ export class MailboxService implements Mailbox, Service {
     const { context, exchange } = this.#session;
     return statusOf(context, exchange, this.#status.isFirstFetchDone);
   }
+  /** @internal The server, for others that use it. */
+  get host(): Readonly<Pick<MailboxConnection, 'fetchedFrom' | 'keptDays' | 'watchable'>> {
+    return this.#shared.connection;
+  }
   /** The ids of the mailbox's parts, as last listed. */
   get partIds(): string[] {
     return this.#session.exchange.opened?.exchange.parts.map(({ id }) => id) ?? [];

@@ -64,9 +64,12 @@ export class SeatFence {
     if (this.#state === 'closed') {
       if (effect.type !== 'group' || effect.told.type === 'changed') return;
       // A committed command stays committed, but a read may be stale.
-      this.#emit?.(effect.told.type === 'readable' ? { ...effect, told: { ...effect.told, ok: false } } : effect);
+      this.#emit?.(
+        effect.told.type === 'readable' ? { ...effect, told: { ...effect.told, ok: false } } : effect,
+      );
     } else if (this.#state === 'checking' || this.#tenure.signal.aborted) {
-      const isRepeated = effect.type === 'send' || (effect.type === 'group' && effect.told.type === 'changed');
+      const isRepeated =
+        effect.type === 'send' || (effect.type === 'group' && effect.told.type === 'changed');
       if (!isRepeated || this.#held.length < heldMax) this.#held.push(effect);
     } else if (effect.type === 'keep-rows')
       this.#emit?.({ ...effect, transaction: { ...effect.transaction, fencingToken: this.#token } });

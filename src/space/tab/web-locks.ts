@@ -41,7 +41,8 @@ export const webLocks: TabLocks = {
 
   inspect: async name => {
     const { held = [], pending = [] } = await navigator.locks.query();
-    const tabsOf = (wanted: string) => [...held, ...pending].flatMap(lock => (lock.name === wanted ? [lock.clientId] : []));
+    const tabsOf = (wanted: string) =>
+      [...held, ...pending].flatMap(lock => (lock.name === wanted ? [lock.clientId] : []));
     const marked = tabsOf(markerOf(name));
     const tabs = tabsOf(name);
     return { tabs: tabs.length, isStealable: tabs.every(tab => marked.includes(tab)) };

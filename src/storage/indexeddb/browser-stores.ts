@@ -29,6 +29,7 @@ export const browserStores: readonly BrowserStore[] = [
   { kind: 'sessionStorage', prefix: 'peerloom/undo/', scope: 'space', quotes: 'undo' },
   { kind: 'sessionStorage', prefix: 'peerloom/seen/', scope: 'space' },
   ...[
+    'peerloom/answerable/',
     'peerloom/carried/',
     'peerloom/closed/',
     'peerloom/compaction-offered/',
@@ -53,6 +54,7 @@ export const browserStores: readonly BrowserStore[] = [
   ...[
     'peerloom/carried/profile',
     'peerloom/guest/',
+    'peerloom-bells',
     'peerloom-look',
     'peerloom-notifications',
     'peerloom-people',

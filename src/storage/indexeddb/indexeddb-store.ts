@@ -235,7 +235,8 @@ const keyOf = ([replicaId, sequence, batchId]: SpaceSchema['batches']['key']): B
   return { replicaId, sequence, batchId };
 };
 /** Nobody here has written a value of another type. */
-export const bytesOf = (value: unknown): Uint8Array => (value instanceof Uint8Array ? value : new Uint8Array());
+export const bytesOf = (value: unknown): Uint8Array =>
+  value instanceof Uint8Array ? value : new Uint8Array();
 const headRecord = (head: Head) => sealRecord('head', headKeyBytes(head.replicaId), encodeHead(head));
 
 interface Rows {

@@ -109,7 +109,8 @@ export class ProfileStore {
         if (!first) await transaction.store.put(fresh, 'keys');
       } catch (cause) {
         // Some iPhones clone a key, but cannot wrap it for the disk. Raw bytes would work, but any script could steal them.
-        const isRefused = cause instanceof DOMException && ['DataCloneError', 'DataError'].includes(cause.name);
+        const isRefused =
+          cause instanceof DOMException && ['DataCloneError', 'DataError'].includes(cause.name);
         throw isRefused ? new MissingInBrowser(storageForKeys, cause) : cause;
       }
       await transaction.done;

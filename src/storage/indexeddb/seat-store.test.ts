@@ -9,7 +9,8 @@ test('[AGREE36] raising the token returns every earlier write, and refuses every
   const store = await IndexedDbStore.open(spaceId);
   const seats = new SeatStore(spaceId);
   const rowOf = (value: number) => ({ key: Uint8Array.of(0), value: Uint8Array.of(value) });
-  const write = (fencingToken: number, value: number) => store.commit({ agreement: [rowOf(value)], fencingToken, durability: 'strict' });
+  const write = (fencingToken: number, value: number) =>
+    store.commit({ agreement: [rowOf(value)], fencingToken, durability: 'strict' });
   const { token } = await seats.raiseToken();
   expect(isEmpty(await store.resume())).toBe(true);
   expect(await write(token, 1)).toEqual({ ok: true });

@@ -46,7 +46,10 @@ export class SeatStore {
     });
   }
 
-  #in<Mode extends IDBTransactionMode, Value>(mode: Mode, run: (transaction: Transaction<Mode>) => Promise<Value>): Promise<Value> {
+  #in<Mode extends IDBTransactionMode, Value>(
+    mode: Mode,
+    run: (transaction: Transaction<Mode>) => Promise<Value>,
+  ): Promise<Value> {
     return this.#connection.use(async database => {
       const transaction = database.transaction(['agreement', 'snapshots'], mode, { durability: 'relaxed' });
       const [value] = await Promise.all([run(transaction), transaction.done]);

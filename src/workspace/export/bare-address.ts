@@ -2,6 +2,7 @@
  * Where an address ends that stands in the text without any mark: by GitHub's rules before a point
  * that ends the sentence, and before a bracket that was open already.
  */
+import { safeHref } from './safe-href.ts';
 
 const beginning =
   /(?:https?:\/\/(?=[\p{L}\p{N}[])|www\.(?=[\p{L}\p{N}-]+\.[\p{L}\p{N}]))[^\s<]+|(?:mailto:)?[\w.+-]{1,99}@[\w-]+(?:\.[\w-]+)+/iuy;
@@ -36,4 +37,18 @@ export function addressAt(text: string, at: number): string {
     } else if (!behind.includes(last)) break;
   }
   return found.slice(0, end);
+}
+
+/** Plain text in pieces, of which the addresses have an `href`. */
+export function withAddresses(text: string): { readonly text: string; readonly href?: string }[] {
+  const pieces = [];
+  let end = 0;
+  for (const { index } of text.matchAll(/\b\w/g)) {
+    const address = index < end ? '' : addressAt(text, index);
+    const href = address === '' ? undefined : safeHref(address);
+    if (href === undefined) continue;
+    pieces.push({ text: text.slice(end, index) }, { text: address, href });
+    end = index + address.length;
+  }
+  return [...pieces, { text: text.slice(end) }];
 }

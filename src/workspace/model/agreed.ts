@@ -32,6 +32,17 @@ export function recordAgreed(
   if (titles.get(partyId) !== title) titles.set(partyId, title);
 }
 
+/** The title that a party saw, if that is recorded and is not `title`. */
+export function formerTitle(
+  document: Document,
+  node: OpId | undefined,
+  partyId: string,
+  title?: string,
+): string | undefined {
+  const agreed = cleanTitle(document.map('agreed').map(subjectOf(node)).get(partyId));
+  return agreed === '' || agreed === title ? undefined : agreed;
+}
+
 interface Rename {
   readonly node: OpId | undefined;
   readonly from: string;

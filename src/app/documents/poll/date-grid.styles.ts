@@ -28,6 +28,31 @@ export const gridStyles = css`
     text-overflow: ellipsis;
     white-space: nowrap;
   }
+  /* Upright names leave room for ten people beside both panels. */
+  .crowded .person {
+    padding-inline: 0;
+  }
+  .crowded thead th {
+    vertical-align: bottom;
+  }
+  .crowded th.person span {
+    display: inline-block;
+    max-height: 112px;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    vertical-align: bottom;
+    writing-mode: vertical-rl;
+  }
+  .crowded .person .reply {
+    width: 26px;
+  }
+  .address {
+    display: block;
+    width: fit-content;
+    padding-block: 4px;
+    color: var(--thread);
+    overflow-wrap: anywhere;
+  }
   tbody :is(th, td) {
     border-top: 1px solid var(--line-soft);
   }

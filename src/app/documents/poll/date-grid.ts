@@ -54,7 +54,7 @@ export function dateGrid({ answers, people, own, reply, renamed, menu, traces }:
       </button>`;
     });
   const cell = (given: Reply | undefined) =>
-    html`<td>
+    html`<td class="person">
       ${given && html`<span class="reply ${given}" role="img" aria-label=${words.dates.replies[given]}>${signs[given]}</span>`}
     </td>`;
   const row = (answer: Answer): TemplateResult => {
@@ -71,12 +71,12 @@ export function dateGrid({ answers, people, own, reply, renamed, menu, traces }:
     </tr>`;
   };
   return html`<div class="grid" role="region" aria-label=${words.dates.grid} tabindex="0">
-      <table>
+      <table class=${others.length > 3 ? 'crowded' : ''}>
         <thead>
           <tr>
             <th scope="col">${words.dates.date}</th>
             ${reply && html`<th scope="col">${words.dates.you}</th>`}
-            ${others.map(({ name }) => html`<th scope="col">${name}</th>`)}
+            ${others.map(({ name }) => html`<th scope="col" class="person" title=${name}><span>${name}</span></th>`)}
             <td></td>
           </tr>
         </thead>

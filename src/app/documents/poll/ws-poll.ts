@@ -60,6 +60,7 @@ import { textValue } from '../../../ui/values.ts';
 import { storeDraft } from '../../../ui/drafts.ts';
 import { addToReview } from '../../../workspace/model/review.ts';
 import { formerDateOf, moveDate } from './move-date.ts';
+import { withAddresses } from '../../../workspace/export/bare-address.ts';
 
 const ruleChangesShown = 3;
 /** More faces would push the count away, so the rest are shown as a number. */
@@ -331,6 +332,7 @@ export class WsPoll extends DocumentScreen {
     return html`<div class="sheet">
       <div class="top">${this.titleField(words.pollName, words.placeholder)}${this.editToggle()}</div>
       ${this.#description(poll.description)}
+      ${withAddresses(poll.description).map(({ text, href }) => href && html`<a class="address" href=${href} target="_blank" rel="noreferrer">${text}</a>`)}
       <p class="promise" ?hidden=${this.#isFixed}>${hasDates ? words.dates.promise : promise}</p>
       ${this.#traces({ title: this.name }, people).map(trace => html`<p class="trace">${trace}</p>`)}
       ${closing && closedPanel(this, this.editing, closing, poll.winner ? [poll.winner] : leadersOf(poll), this.isOrganising ? this.#choose : undefined)}

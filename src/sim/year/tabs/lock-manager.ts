@@ -22,7 +22,8 @@ export class LockManager {
 
   locksOf(tab: Freezer, isReleasedVersion = false): TabLocks {
     return {
-      request: (name, options) => tab.deliver('locks', this.#request({ tab, isReleasedVersion }, name, options)),
+      request: (name, options) =>
+        tab.deliver('locks', this.#request({ tab, isReleasedVersion }, name, options)),
       ping: async name => {
         const [holder] = this.#queueOf(name);
         const answers = holder !== undefined && !holder.tab.isFrozen && !holder.isReleasedVersion;
@@ -45,7 +46,11 @@ export class LockManager {
     return this.#queues.get(name) ?? [];
   }
 
-  #request(owner: Pick<Claim, 'tab' | 'isReleasedVersion'>, name: string, { ifAvailable, steal, signal }: LockRequest): Promise<TabLock | undefined> {
+  #request(
+    owner: Pick<Claim, 'tab' | 'isReleasedVersion'>,
+    name: string,
+    { ifAvailable, steal, signal }: LockRequest,
+  ): Promise<TabLock | undefined> {
     const [holder, ...waiting] = this.#queueOf(name);
     if ((ifAvailable && holder) || signal?.aborted === true) return Promise.resolve(undefined);
     return new Promise(resolve => {
@@ -66,7 +71,10 @@ export class LockManager {
   }
 
   #remove(name: string, isGone: (claim: Claim) => boolean): void {
-    this.#queues.set(name, this.#queueOf(name).filter(claim => !isGone(claim)));
+    this.#queues.set(
+      name,
+      this.#queueOf(name).filter(claim => !isGone(claim)),
+    );
     this.#queueOf(name)[0]?.grant();
   }
 }

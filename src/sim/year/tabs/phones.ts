@@ -10,7 +10,19 @@ import { VirtualWorld } from '../world.ts';
 import { LockManager } from './lock-manager.ts';
 import { Tab, type Browser } from './tab.ts';
 
-const kinds = ['open', 'open', 'freeze', 'switch', 'switch', 'switch', 'thaw', 'use', 'use', 'discard', 'renew'] as const;
+const kinds = [
+  'open',
+  'open',
+  'freeze',
+  'switch',
+  'switch',
+  'switch',
+  'thaw',
+  'use',
+  'use',
+  'discard',
+  'renew',
+] as const;
 const tabsMax = 3;
 
 interface Step {
@@ -68,7 +80,8 @@ class Phones {
     const founder = await this.#open(this.#addBrowser('Ana'));
     founder.mailbox.setOn(phones < 3);
     await this.#bookings.addSheet(founder);
-    for (const name of ['Bo', 'Cy'].slice(0, phones - 1)) await this.#open(this.#addBrowser(name, founder.runtime.locks.shareLink()));
+    for (const name of ['Bo', 'Cy'].slice(0, phones - 1))
+      await this.#open(this.#addBrowser(name, founder.runtime.locks.shareLink()));
     await world.sleep(phones === 3 ? 50_000 : 2000);
     for (const step of steps) {
       await this.#step(step, this.#browsers[step.who % phones] ?? founder.browser);
@@ -82,7 +95,8 @@ class Phones {
 
   async #end(): Promise<void> {
     this.story.push('each phone shows a tab, and books');
-    for (const browser of this.#browsers) if (!this.#running.some(tab => tab.browser === browser)) await this.#open(browser);
+    for (const browser of this.#browsers)
+      if (!this.#running.some(tab => tab.browser === browser)) await this.#open(browser);
     for (const tab of this.#running) await this.#use(tab);
     await eventually(this.#world, 120_000, () => this.#bookings.answered(this.#running));
     this.story.push('every tab thaws');
@@ -93,7 +107,11 @@ class Phones {
       for (const { name, page, runtime } of this.#running) {
         must(runtime.replica.incarnation === 0, 'no two tabs write one log', () => name);
         for (const [word, author] of this.#words)
-          must(page.text().includes(word) || !(author.isOpen || author.saved.includes(word)), 'a tab that thaws loses no edit', () => `${name} lacks ${word}`);
+          must(
+            page.text().includes(word) || !(author.isOpen || author.saved.includes(word)),
+            'a tab that thaws loses no edit',
+            () => `${name} lacks ${word}`,
+          );
       }
     });
     for (const { locks } of this.#browsers) this.#count('thefts', locks.thefts);
@@ -101,11 +119,16 @@ class Phones {
 
   #checkSafety(): void {
     this.#bookings.neverTwice(this.#running);
-    must(this.#staleRead === undefined, 'a read sees every acknowledged write', () => String(this.#staleRead));
+    must(this.#staleRead === undefined, 'a read sees every acknowledged write', () =>
+      String(this.#staleRead),
+    );
   }
 
   #addBrowser(name: string, link?: string): Browser {
-    const browser = { profile: new VirtualDevice(this.#world, name, link), locks: new LockManager(this.#world) };
+    const browser = {
+      profile: new VirtualDevice(this.#world, name, link),
+      locks: new LockManager(this.#world),
+    };
     this.#browsers.push(browser);
     return browser;
   }
@@ -118,7 +141,9 @@ class Phones {
 
   async #step({ kind, choice }: Step, browser: Browser): Promise<void> {
     const tabs = this.#tabs.filter(tab => tab.isOpen && tab.browser === browser);
-    const tab = (kind === 'open' && tabs.length < tabsMax ? undefined : tabs[choice % tabs.length]) ?? (await this.#open(browser));
+    const tab =
+      (kind === 'open' && tabs.length < tabsMax ? undefined : tabs[choice % tabs.length]) ??
+      (await this.#open(browser));
     this.story.push(`${String(this.#world.nowMs)} ms: ${kind} ${tab.name}`);
     switch (kind) {
       case 'open':
@@ -178,5 +203,13 @@ export async function runPhones(plan: PhonesPlan): Promise<Story> {
   const phones = new Phones(world);
   const violation = await violationIn(world, () => phones.run(plan));
   const { counts, story } = phones;
-  return { seed: plan.seed, violation, atMs: world.nowMs, counts, hash: String(world.events), story, devices: plan.phones };
+  return {
+    seed: plan.seed,
+    violation,
+    atMs: world.nowMs,
+    counts,
+    hash: String(world.events),
+    story,
+    devices: plan.phones,
+  };
 }

@@ -46,7 +46,11 @@ export class Tab extends Member {
         seatLock: slot.seatLock,
         readToken: () => this.#transact(() => Promise.resolve(this.disk.fencingToken)),
         readSeats: () => this.#transact(() => this.store.resume()),
-        raiseToken: () => this.#transact(async () => ({ token: ++this.disk.fencingToken, stored: await this.store.resume() })),
+        raiseToken: () =>
+          this.#transact(async () => ({
+            token: ++this.disk.fencingToken,
+            stored: await this.store.resume(),
+          })),
       },
       close: cleanEnd => platform.disk.close(cleanEnd).finally(() => browser.locks.closed(freezer)),
     };

@@ -1,0 +1,16 @@
+import type { DocumentId } from '../../base/ids.ts';
+import { readGuests, sharedNames } from '../../guests/members/records.ts';
+import { directoryOf } from '../people/directory.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { words } from './words.ts';
+
+/** Empty if every guest's name is their own. */
+export function sharedNamesNote(session: SpaceSession, documentId: DocumentId): string {
+  const guests = readGuests(session.valuesOf(documentId).document);
+  const members = guests.length === 0 ? [] : directoryOf(session).everyone();
+  const names = sharedNames(
+    guests,
+    members.map(({ name }) => name),
+  );
+  return names.length === 0 ? '' : words.sharedNames(names);
+}

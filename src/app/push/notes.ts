@@ -1,0 +1,24 @@
+/** What this browser remembers of the bells that it has written, by space. */
+import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+
+export const bellNotesKey = 'peerloom-bells';
+
+export interface BellNote {
+  readonly endpoint: string;
+  /** Changes when somebody who could ring loses that right. */
+  readonly audience: string;
+  readonly isWritten: boolean;
+  readonly atMs: number;
+}
+
+export function readNotes(): Map<string, BellNote> {
+  try {
+    return new Map(JSON.parse(keptChoice(bellNotesKey) ?? '') as [string, BellNote][]);
+  } catch {
+    // There are none, or they are damaged. Either way all bells are written anew.
+    return new Map();
+  }
+}
+
+export const writeNotes = (notes: ReadonlyMap<string, BellNote>): void =>
+  keepChoice(bellNotesKey, notes.size === 0 ? '' : JSON.stringify([...notes]));

@@ -1,0 +1,146 @@
+/** Keeps this browser's push subscription, and its bells in each of its spaces. */
+import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
+import { catalogueIdOf, firstPageIdOf } from '../../base/ids.ts';
+import { isLive, lockMarkOf, readGuestLinks } from '../../guests/members/links.ts';
+import { bellDays, sealBell } from '../../push/bell.ts';
+import { pushKeysOf, type PushKeys } from '../../push/client.ts';
+import { encrypt } from '../../push/encryption.ts';
+import { TransientFailure } from '../../space/runtime/failures.ts';
+import { inOneTab } from '../../space/runtime/frozen-tabs.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { webLocks } from '../../space/tab/web-locks.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { bellsMap, type BellReason } from '../../workspace/model/bells.ts';
+import { notifies } from '../news/notifications.ts';
+import { OpenSpaces, spacesTaskLock, type OpenSpace } from '../safety/open-spaces.ts';
+import { appRoot } from '../session/app-root.ts';
+import { documentHref } from '../session/route.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { readNotes, writeNotes } from './notes.ts';
+
+const dayMs = 24 * 3_600_000;
+/** Each renewal adds 3 kB to a space's history. */
+const renewAfterMs = 7 * dayMs;
+
+const titles: Readonly<Record<BellReason, string>> = {
+  mention: 'You were mentioned in',
+  request: 'A booking request is waiting in',
+};
+
+const bytesOf = (key: string) => new Uint8Array(fromBase64Url(key) ?? []);
+const catalogueOf = ({ documents, spaceId }: SpaceRuntime) =>
+  documents.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
+
+/** Nobody rings without a mailbox. */
+const takesBells = ({ runtime: { locks, replica, state }, mailbox }: OpenSpace): boolean =>
+  mailbox?.status.isOn === true && state === 'running' && !replica.isReader && !locks.isRemoved;
+
+function audienceOf(runtime: SpaceRuntime): string {
+  const { document } = catalogueOf(runtime);
+  const { gate } = runtime.replica;
+  const ended = readGuestLinks(document).filter(link => !isLive(link, document, gate));
+  return [lockMarkOf(gate), ended.length, runtime.locks.isRemoved].join();
+}
+
+export class OwnBells {
+  readonly #session: SpaceSession;
+  readonly #runtime: SpaceRuntime;
+  readonly #server: string;
+  /** Everything that the last finished renewal went by. */
+  #renewedFor = '';
+
+  constructor(session: SpaceSession, runtime: SpaceRuntime, server: string) {
+    this.#session = session;
+    this.#runtime = runtime;
+    this.#server = server;
+  }
+
+  async renew(): Promise<void> {
+    const shown = { runtime: this.#runtime, mailbox: this.#session.mailbox };
+    const state = [
+      notifies(),
+      takesBells(shown),
+      audienceOf(this.#runtime),
+      Math.floor(Date.now() / dayMs),
+    ].join();
+    if (state === this.#renewedFor || shown.mailbox === undefined) return;
+    const { pushManager } = await navigator.serviceWorker.ready;
+    const keys = notifies() ? await pushKeysOf(this.#server) : 'not-offered';
+    if (keys === 'unreachable') throw new TransientFailure('the server has not sent its push keys');
+    await inOneTab(webLocks, spacesTaskLock, async () => {
+      if (keys === 'not-offered') await unsubscribe(pushManager);
+      else await this.#writeAll(await this.#subscribe(pushManager, keys, shown), keys, shown);
+      this.#renewedFor = state;
+    });
+  }
+
+  /** A bell cannot be recalled, but all of them end with their subscription. */
+  async #subscribe(
+    manager: PushManager,
+    { vapidKey }: PushKeys,
+    { runtime }: OpenSpace,
+  ): Promise<PushSubscription> {
+    const notes = readNotes();
+    const note = notes.get(runtime.spaceId);
+    const spaces = await this.#session.shelf.spaces();
+    const key = (await manager.getSubscription())?.options.applicationServerKey;
+    const hasOtherKey = key ? toBase64Url(new Uint8Array(key)) !== vapidKey : false;
+    const hasLeftSpace = [...notes.keys()].some(id => !spaces.some(({ spaceId }) => spaceId === id));
+    if (hasOtherKey || hasLeftSpace || (note?.isWritten === true && note.audience !== audienceOf(runtime)))
+      await unsubscribe(manager);
+    return manager.subscribe({ userVisibleOnly: true, applicationServerKey: bytesOf(vapidKey) });
+  }
+
+  async #writeAll(subscription: PushSubscription, keys: PushKeys, shown: OpenSpace): Promise<void> {
+    const { endpoint } = subscription;
+    const done = new AbortController();
+    const spaces = new OpenSpaces(this.#session, this.#runtime, done.signal);
+    try {
+      for (const { spaceId, name, isOpen } of await this.#session.shelf.spaces()) {
+        const note = readNotes().get(spaceId);
+        const isOutdated =
+          isOpen && takesBells(shown) && (note?.isWritten !== true || Date.now() - note.atMs > renewAfterMs);
+        if (note?.endpoint === endpoint && !isOutdated) continue;
+        const space = await spaces.open(spaceId);
+        const isWritten = takesBells(space);
+        const audience = audienceOf(space.runtime);
+        if (isWritten) await writeBells(space, name, subscription, keys);
+        writeNotes(readNotes().set(spaceId, { endpoint, audience, isWritten, atMs: Date.now() }));
+      }
+    } finally {
+      done.abort();
+    }
+  }
+}
+
+async function unsubscribe(manager: PushManager): Promise<void> {
+  await (await manager.getSubscription())?.unsubscribe();
+  writeNotes(new Map());
+}
+
+async function writeBells(
+  { runtime, mailbox }: OpenSpace,
+  name: string,
+  subscription: PushSubscription,
+  keys: PushKeys,
+): Promise<void> {
+  const { replica, spaceId } = runtime;
+  const { p256dh = '', auth = '' } = subscription.toJSON().keys ?? {};
+  const navigate = appRoot + documentHref(spaceId, firstPageIdOf(nobleCrypto, spaceId));
+  for (const [reason, title] of Object.entries(titles)) {
+    const notification = { title: `${title} ${name.slice(0, 60) || 'Peerloom'}`, navigate };
+    const message = await encrypt(
+      { publicKey: bytesOf(p256dh), authSecret: bytesOf(auth) },
+      JSON.stringify({ web_push: 8030, notification }),
+    );
+    const bell = await sealBell(bytesOf(keys.sealingKey), {
+      endpoint: subscription.endpoint,
+      message,
+      expiresMs: Date.now() + bellDays * dayMs,
+    });
+    catalogueOf(runtime).transact(
+      catalogue => void catalogue.map(bellsMap).map(replica.deviceId).set(reason, bell),
+    );
+  }
+  await mailbox?.sync();
+}

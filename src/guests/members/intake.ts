@@ -1,0 +1,74 @@
+/** From the inbox into a poll or sheet: which answers count, in which order, and the ballots and wishes that follow. */
+import type { DocumentId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { SignedAnswer } from '../sealed-answer.ts';
+import { isClosed } from '../view.ts';
+import type { LinkMailboxes } from './link-mailboxes.ts';
+import { ballotReconciler, pollTitleRecorder } from './poll.ts';
+import { deleteSuperseded, hasRoom, readGuests, revisionOf, storeAnswer } from './records.ts';
+import { sheetTitleRecorder, wishReconciler, type NewWish } from './sheet.ts';
+
+/** A document that guests can answer. */
+export interface Answerable {
+  readonly kind: 'poll' | 'bookings';
+  readonly documentId: DocumentId;
+  readonly document: Document;
+  readonly transact: (edit: () => unknown) => void;
+  readonly nowMs: number;
+}
+
+/** In a poll, by link: the inbox was taken in after guests could see that it is closed (GUEST6). */
+const lastIntakesOf = (document: Document) => document.map('guestsClosed');
+
+/** Returns whether an answer is to be stored. */
+export function dueFilter(
+  { document }: Answerable,
+  { id: link, view }: LinkMailboxes,
+): (signed: SignedAnswer) => boolean {
+  const isOver =
+    Array.isArray(document.root.get('closed')) &&
+    lastIntakesOf(document).get(link) === true &&
+    (view === undefined || isClosed(view));
+  return ({ id, answer }) => !isOver && answer.revision > revisionOf(document, id) && hasRoom(document, id);
+}
+
+/** Call it after an intake. */
+export function noteClosing({ document, transact }: Answerable, { id, view }: LinkMailboxes): void {
+  if (view !== undefined && isClosed(view) !== (lastIntakesOf(document).get(id) === true))
+    transact(() => lastIntakesOf(document).set(id, isClosed(view)));
+}
+
+export function storeAnswers(target: Answerable, mailboxes: LinkMailboxes): void {
+  const { kind, document, documentId, transact, nowMs } = target;
+  const { answers, queue, view } = mailboxes;
+  const isDue = dueFilter(target, mailboxes);
+  const recordTitles =
+    view &&
+    (kind === 'poll' ? pollTitleRecorder(document, view) : sheetTitleRecorder(document, documentId, view));
+  // The earliest request for a place is decided first, so the times follow the host's order (GUEST15).
+  const line = queue.inOrder(answers.filter(isDue));
+  const firstMs = 1 + Math.max(nowMs, readGuests(document).at(-1)?.receivedMs ?? 0);
+  for (const [at, signed] of answers.filter(isDue).entries())
+    // The ones before it may have filled the document.
+    if (isDue(signed))
+      transact(() => {
+        const askedMs = signed.answer.requests.map(request => firstMs + line.indexOf(request));
+        storeAnswer(document, signed, firstMs + line.length + at, askedMs);
+        recordTitles?.(signed);
+      });
+}
+
+/** GUEST5. */
+export function reconcile({ kind, document, documentId, transact, nowMs }: Answerable): void {
+  const ballots = kind === 'poll' ? ballotReconciler(document) : undefined;
+  const wishes = kind === 'bookings' ? wishReconciler(document, documentId, nowMs) : undefined;
+  const added: NewWish[] = [];
+  for (const guest of readGuests(document))
+    transact(() => {
+      deleteSuperseded(document, guest.id);
+      ballots?.(guest);
+      added.push(...(wishes?.(guest) ?? []));
+    });
+  // The decider acts on each as it arrives.
+  for (const { add } of added.sort((a, b) => a.wallMs - b.wallMs)) transact(add);
+}

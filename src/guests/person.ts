@@ -1,0 +1,127 @@
+/** One of the people for whom a browser answers: their keys, their answer, and how far it has come. */
+import { toHex } from '../base/bytes.ts';
+import {
+  blankAnswer,
+  parseAnswer,
+  requestKeyOf,
+  type GuestAnswer,
+  type GuestReply,
+  type GuestRequest,
+} from './answer.ts';
+import { derive, type LinkKeys, type Tools } from './keys.ts';
+import { guestIdOf } from './sealed-answer.ts';
+import { receiptKeyOf, type Receipt, type ReceivedRequest, type RequestState, type View } from './view.ts';
+
+/** Shared by the tabs of a browser. */
+export interface GuestStorage {
+  get(key: string): string | undefined;
+  set(key: string, value: string): unknown;
+  delete(key: string): unknown;
+}
+
+/** Of the latest answer (GUEST7). */
+export type Delivery = 'none' | 'unsent' | 'sent' | 'received' | 'removed';
+
+export interface ShownRequest extends Omit<ReceivedRequest, 'state'> {
+  readonly state: RequestState | 'unsent' | 'sent' | 'cancelling';
+}
+
+/** One value for the link, so that an ending deletes it whole. It has a line for each guest: the id, then the answer. */
+export const answersKeyOf = ({ publisher }: LinkKeys): string => `peerloom/guest/answers/${toHex(publisher)}`;
+
+export class GuestPerson {
+  readonly seed: Uint8Array;
+  readonly id: string;
+  /** Signs puts. It is another for each link, so the host cannot tell which receipt is whose. */
+  readonly ownerSecret: Uint8Array;
+  readonly owner: string;
+  /** Their part in the inbox, as last seen. */
+  sent: { readonly part: string; readonly answer: GuestAnswer } | undefined;
+  readonly #storage: GuestStorage;
+  readonly #answersKey: string;
+  readonly #view: () => View | undefined;
+
+  constructor(
+    { curves, storage }: Tools & { readonly storage: GuestStorage },
+    link: LinkKeys,
+    seed: Uint8Array,
+    view: () => View | undefined,
+  ) {
+    this.seed = seed;
+    this.id = guestIdOf(curves.signingKeyOf(seed));
+    this.ownerSecret = derive('owner', seed, link.publisher);
+    this.owner = toHex(curves.signingKeyOf(this.ownerSecret));
+    this.#storage = storage;
+    this.#answersKey = answersKeyOf(link);
+    this.#view = view;
+  }
+
+  get receipt(): Receipt | undefined {
+    return this.#view()?.receipts[receiptKeyOf(this.id)];
+  }
+
+  /** The latest one. Once it is received, the receipt says what counts of it. */
+  get answer(): GuestAnswer {
+    const { own, receipt } = this;
+    const view = this.#view();
+    if (receipt === undefined || own.revision > receipt.revision) return own;
+    const items = view?.content.kind === 'poll' ? view.content.items : [];
+    const replies = items.flatMap(({ id }, at) => {
+      const reply = (receipt.replies?.[at] ?? '-') as GuestReply | '-';
+      return reply === '-' ? [] : [[id, reply] as const];
+    });
+    return {
+      revision: receipt.revision,
+      name: own.name,
+      replies: Object.fromEntries(replies),
+      requests: receipt.requests ?? [],
+    };
+  }
+
+  get delivery(): Delivery {
+    const { receipt } = this;
+    const { revision } = this.own;
+    if (receipt !== undefined && receipt.revision >= revision)
+      return receipt.isRemoved ? 'removed' : 'received';
+    if (revision === 0) return 'none';
+    return this.sent?.answer.revision === revision ? 'sent' : 'unsent';
+  }
+
+  /** Those of the answer, and those that stand until their cancellation is received. */
+  get requests(): ShownRequest[] {
+    const received = this.receipt?.requests ?? [];
+    const asked = this.answer.requests;
+    const isIn = (all: readonly GuestRequest[], one: GuestRequest): boolean =>
+      all.map(requestKeyOf).includes(requestKeyOf(one));
+    return [
+      ...received.flatMap((one): ShownRequest | [] =>
+        isIn(asked, one) ? one : stands(one) ? { ...one, state: 'cancelling' } : [],
+      ),
+      ...asked
+        .filter(one => !isIn(received, one))
+        .map((one): ShownRequest => ({
+          ...one,
+          state: isIn(this.sent?.answer.requests ?? [], one) ? 'sent' : 'unsent',
+        })),
+    ];
+  }
+
+  /** As this browser has stored it. */
+  get own(): GuestAnswer {
+    return (
+      parseAnswer(this.#lines.find(line => line.startsWith(this.id))?.slice(this.id.length) ?? '') ??
+      blankAnswer
+    );
+  }
+  remember(answer: GuestAnswer): void {
+    const others = this.#lines.filter(line => !line.startsWith(this.id));
+    this.#storage.set(this.#answersKey, [...others, this.id + JSON.stringify(answer)].join('\n'));
+  }
+  get #lines(): string[] {
+    return this.#storage.get(this.#answersKey)?.split('\n') ?? [];
+  }
+}
+
+/** It has its place, or may yet get it. */
+export const stands = ({ state }: ShownRequest): boolean =>
+  ['unsent', 'sent', 'received', 'confirmed', 'conflict'].includes(state);

@@ -1,0 +1,17 @@
+/** The devices' bells (src/push), in the catalogue at `bells/DEVICE/REASON`. */
+import type { DeviceId } from '../../base/ids.ts';
+import { bellLengthMax } from '../../base/limits.ts';
+import type { Document } from '../../crdt/document/document.ts';
+
+export const bellsMap = 'bells';
+export type BellReason = 'mention' | 'request';
+
+export const bellsOf = (
+  catalogue: Document,
+  devices: readonly (DeviceId | undefined)[],
+  reason: BellReason,
+): string[] =>
+  devices.flatMap(device => {
+    const bell = device && catalogue.map(bellsMap).map(device).get(reason);
+    return typeof bell === 'string' && bell.length <= bellLengthMax ? bell : [];
+  });

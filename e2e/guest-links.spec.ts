@@ -17,6 +17,7 @@ import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { expect, test as base } from './test.ts';
 import { Writer } from './writer.ts';
+import type { PollContent } from '../src/guests/view.ts';
 
 const test = base.extend<{ folder: string }>({
   // An automatic fixture is set up first, so the folder is removed after the servers have stopped.
@@ -66,7 +67,7 @@ async function phone(
 async function ask(guest: Page, name: string, slot: string): Promise<void> {
   await guest.locator('#name').fill(name);
   await button(guest, new RegExp(`: ${slot}`)).tap();
-  await expect(main(guest)).toContainText(/Sent\.|Gesendet\.|Envoyé\./);
+  await expect(main(guest)).toContainText(/Sent\.|Confirmed\.|Gesendet\.|Envoyé\./);
 }
 /** Reloads until it says so: a page that waits for nothing looks only once a minute. */
 const comesToSay = (guest: Page, text: string) =>
@@ -426,4 +427,102 @@ test('a page is published on request, refused by name if too large, and withdraw
   await pia.goto(link.slice(0, -9));
   await expect(main(pia)).toContainText('This link is incomplete');
   await look(pia, 'guest-broken');
+});
+
+test('a father answers for two, a member is led to the app, and the chosen date goes into a calendar', async ({
+  browser,
+  startServer,
+  folder,
+}) => {
+  const ana = await member(browser, (await startServer(['--mailboxes', folder])).url, 'Ana');
+  const { page } = ana;
+  await makePoll(ana);
+  await page.getByRole('textbox', { name: 'Description' }).fill('Meet here (https://club.test/map).');
+  await button(page, 'Share').click();
+  await expect(page.getByRole('dialog').getByRole('button').nth(1)).toHaveText('Guest link…');
+  await look(page, 'share-poll');
+  await page.keyboard.press('Escape');
+  const link = await makeLink(page, 'Party');
+  const dad = await phone(browser, `${link}).`, 'en-GB', 'dark');
+  await expect(dad.getByRole('link')).toHaveAttribute('href', 'https://club.test/map');
+  await dad.getByLabel('Yes').first().check();
+  await expect(main(dad)).toContainText('This link doesn’t show it to others');
+  for (const [name, meaning] of [['Mia'], ['Tim', /^Another person/], ['Tom', /^A correction/]] as const) {
+    await dad.getByLabel('Your name').fill(name);
+    await button(dad, 'Send').tap();
+    if (name === 'Tim') await look(dad, 'guest-question');
+    if (meaning) await button(dad, meaning).tap();
+    await expect(main(page)).toContainText(`${name} (guest)`);
+  }
+  await expect(page.locator('th.person')).toHaveText(['Mia (guest)', 'Tom (guest)']);
+  await dad.getByLabel('Yes').last().check();
+  await expect(main(dad)).toContainText('Changed. Press Send');
+  await button(dad, 'Mia').tap();
+  await expect(dad.getByLabel('Yes').last()).not.toBeChecked();
+  await button(dad, 'Withdraw my answer').tap();
+  await expect(page.locator('th.person')).toHaveCount(1);
+  await button(page, /^What’s new/).click();
+  await expect(page.getByRole('dialog')).toContainText('Mia (withdrawn)');
+  await page.keyboard.press('Escape');
+
+  const own = await page.context().newPage();
+  await own.goto(link);
+  await own.getByRole('link', { name: 'Open in the app' }).click();
+  await expect(own).toHaveURL(page.url());
+  await own.close();
+
+  for (const name of ['Tom', ...Array.from({ length: 8 }, (_, n) => `Alexandra Miller ${String(n)}`)]) {
+    const guest = await scripted(link);
+    await guest.reply(
+      name,
+      Object.fromEntries((guest.view!.content as PollContent).items.map(({ id }) => [id, 'm'])),
+    );
+  }
+  await ana.writer.beside('People');
+  await expect(page.locator('th.person').nth(9)).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('ws-guest-bar')).toContainText('More than one person is called “Tom”');
+  await look(page, 'ten-guests');
+  await button(page, 'Guest link…').click();
+  await expect(page.getByRole('dialog')).toContainText(/for 60 days.*10 guests answered/s);
+  await page.keyboard.press('Escape');
+
+  await choose(page, /^Sat 10 Apr.*more/, 'Choose as the result');
+  await comesToSay(dad, 'Add to calendar');
+  await look(dad, 'guest-chosen');
+  const [file] = await Promise.all([dad.waitForEvent('download'), button(dad, 'Add to calendar').tap()]);
+  expect(await readFile(await file.path(), 'utf8')).toContain('DTSTART:20380410T160000Z');
+  await choose(page, 'Party: more', 'Delete');
+  await button(page, 'Delete and end link').click();
+  await comesToSay(dad, 'This link has ended');
+});
+
+test('a guest with a page of a7ae960a is confirmed, keeps her place on today’s page, and sees its change', async ({
+  browser,
+  startServer,
+  folder,
+}, info) => {
+  const ana = await member(browser, (await startServer(['--mailboxes', folder])).url, 'Ana');
+  const link = await makeShifts(ana);
+  const pia = await phone(browser, 'about:blank');
+  await pia.route(/guest\.html|assets/, route =>
+    route.fulfill({ path: join(releasedPath('a7ae960a', 'app'), new URL(route.request().url()).pathname) }),
+  );
+  await pia.goto(link);
+  await ask(pia, 'Pia', 'Grill');
+  await expect(main(pia)).toContainText('Confirmed.');
+  await pia.unrouteAll();
+  await comesToSay(pia, 'Add to calendar');
+  const askedMs = performance.now();
+  await button(pia, /^Book: Cakes/).tap();
+  await expect(pia.getByText('The place is yours')).toHaveCount(2);
+  info.annotations.push({
+    type: 'confirmed after ms',
+    description: (performance.now() - askedMs).toFixed(0),
+  });
+  await choose(ana.page, /Grill.*: more/, 'Delete');
+  await expect(ana.page.getByRole('dialog')).toContainText('Guests see it only when they open their link');
+  await button(ana.page, 'Delete it').click();
+  await comesToSay(pia, 'is no longer offered');
+  await expect(main(pia)).toContainText('Grill');
+  await look(pia, 'guest-deleted');
 });

@@ -10,7 +10,10 @@ import { pathOf } from '../scripts/programs.mjs';
 import './writer.ts';
 
 /** `profile`: a folder that outlives it. */
-export async function startFirefox(profile?: string): Promise<Browser> {
+export async function startFirefox(
+  profile?: string,
+  preferences: Record<string, unknown> = {},
+): Promise<Browser> {
   const executablePath = pathOf('firefox-esr');
   return puppeteer.launch({
     ...(profile === undefined ? {} : { userDataDir: profile }),
@@ -21,6 +24,7 @@ export async function startFirefox(profile?: string): Promise<Browser> {
     extraPrefsFirefox: {
       'network.captive-portal-service.enabled': false,
       'network.connectivity-service.enabled': false,
+      ...preferences,
     },
   });
 }

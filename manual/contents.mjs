@@ -12,6 +12,7 @@ export const CONTENTS = {
       'docs/writing.md',
       'docs/editing.md',
       'docs/guest-links.md',
+      'docs/notifications.md',
       'docs/files.md',
       'docs/importing.md',
     ],

@@ -31,6 +31,8 @@ export function addTls(http: Server, { cert, key }: KeyPair, timeoutMs: number):
   http.removeAllListeners('connection').on('connection', socket => {
     const drop = (): void => void socket.destroy();
     const timer = setTimeout(drop, timeoutMs).unref();
+    // An HTTP server's sockets stay half open, and only its parser would end them.
+    socket.allowHalfOpen = false;
     socket.on('error', drop).once('data', (first: Buffer) => {
       clearTimeout(timer);
       socket.pause().unshift(first);

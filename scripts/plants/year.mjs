@@ -46,9 +46,21 @@ export const yearPlants = [
     'src/space/services/seat-fence.ts',
     ['gapMs <= stallMs', 'true'],
   ),
-  plant('second-child-replaces-first', 0, 'a changed name asks nothing', 'src/guests/client.ts', ['!isSameName(name, this.answer.name)', 'false']),
-  plant('request-loses-its-place', 0, 'requests are served in the order of the latest answers', 'src/guests/queue.ts', ['.sort((a, b) => a.at - b.at)', '']),
-  plant('closing-drops-answers', 0, 'a closed poll takes nothing in', 'src/guests/members/intake.ts', ['!isOver &&', "!Array.isArray(document.root.get('closed')) &&"]),
+  plant('second-child-replaces-first', 0, 'a changed name asks nothing', 'src/guests/client.ts', [
+    '!isSameName(name, this.answer.name)',
+    'false',
+  ]),
+  plant(
+    'request-loses-its-place',
+    0,
+    'requests are served in the order of the latest answers',
+    'src/guests/queue.ts',
+    ['.sort((a, b) => a.at - b.at)', ''],
+  ),
+  plant('closing-drops-answers', 0, 'a closed poll takes nothing in', 'src/guests/members/intake.ts', [
+    '!isOver &&',
+    "!Array.isArray(document.root.get('closed')) &&",
+  ]),
   plant('pointer-moves-early', 17, 'a code leads to the new mailbox before that is filled', HANDOVER, [
     'this.#phase.pointers : new Set()',
     'pointers : pointers',

@@ -29,6 +29,7 @@ export const FEATURES = [
   ['erasing history', 'app/locks', 'e2e/erase.spec.ts › on a laptop'],
   ['mailboxes', 'app/mailbox', 'e2e/mailbox.spec.ts › with no two browsers open at once'],
   ['guest links', 'app/guests', 'src/guests/guests.test.ts [GUEST7] of two guests'],
+  ['push notifications', 'app/push', 'signaling-server/push/ringer.test.ts'],
   ['vaults', 'app/vault', 'e2e/vault.spec.ts › a lost laptop comes back'],
   ['the always-on replica', 'headless', 'e2e/released-locks.spec.ts › c55d35de: the always-on folder'],
   ['released data, packs and checkpoints', 'space/history', 'e2e/released-locks.spec.ts › c55d35de: the always-on folder'],

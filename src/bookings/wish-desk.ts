@@ -200,6 +200,9 @@ export class WishDesk {
       }),
     );
     if (isLed) sheet.claims.settle(client, nowMs, this.#asker.wallMs?.() ?? 0, inherited);
+    /** A guest cannot ask for itself. It waits only for tickets in hand, which are about to come back. */
+    const isPrompt = ({ deviceId, resource }: Wish): boolean =>
+      isGuestId(deviceId) && [...client.owners(resource).values()].every(name => document.map('wishes').has(name));
     const isOpen = (stored: Wish): boolean => {
       const [had, state] = [placeBefore(stored), client.wish(stored.name)];
       const wish = had === undefined && state === undefined ? sheet.claims.route(stored) : stored;
@@ -219,7 +222,7 @@ export class WishDesk {
       const wanted = `${resource} ${String(place)}`;
       const isFirst = !isWished || had !== undefined || !(before.has(wanted) || inherited.has(resource));
       if (isWished) before.add(wanted);
-      const waits = isOthers && had === undefined && this.#isLeftToThem(wish, nowMs);
+      const waits = isOthers && had === undefined && !isPrompt(wish) && this.#isLeftToThem(wish, nowMs);
       if (isLed && isFirst && !waits && busyMs <= nowMs)
         this.#ask(
           client,
@@ -254,8 +257,7 @@ export class WishDesk {
     });
     return { notYet, marks };
   }
-  #isLeftToThem({ name, deviceId, isWanted, isWithdrawn }: Wish, nowMs: number): boolean {
-    if (isGuestId(deviceId)) return false;
+  #isLeftToThem({ name, isWanted, isWithdrawn }: Wish, nowMs: number): boolean {
     const wanted = [name, isWanted, isWithdrawn].join();
     const seenMs = this.#seenMs.get(wanted);
     if (seenMs !== undefined) return nowMs - seenMs < othersAfterMs;

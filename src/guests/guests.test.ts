@@ -7,7 +7,7 @@ import { itemsOf, openAsGuest } from '../sim/year/guest.ts';
 import { addGuestDocuments, pollId, shiftsId } from '../sim/year/guests.ts';
 import { Member } from '../sim/year/member.ts';
 import type { VirtualWorld } from '../sim/year/world.ts';
-import { inClub, keepOnly, visit } from '../space/services/club.testing.ts';
+import { dayMs, inClub, keepOnly, visit } from '../space/services/club.testing.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { encodeSpan } from '../ui/time-span.ts';
 import { removeDocument } from '../workspace/model/catalogue.ts';
@@ -15,7 +15,12 @@ import { addAnswer, pollTree, readPoll } from '../workspace/model/poll.ts';
 import type { GuestClient } from './client.ts';
 import { guestLimits } from './limits.ts';
 import { entryOf } from './members/links.ts';
-import { readGuests } from './members/records.ts';
+import { readGuests, sharedNames } from './members/records.ts';
+import { claim, linkBy } from '../sim/year/newcomers.ts';
+import { Rights } from '../sim/year/rights.ts';
+import { readClosing, readRespondents, setClosed } from '../workspace/model/date-poll.ts';
+import { Directory } from '../workspace/model/people.ts';
+import { trashNode } from '../workspace/model/edits.ts';
 
 const rest = { tags: 'rest' };
 const roundsMs = 30_000;
@@ -131,20 +136,24 @@ test('[GUEST5] writers that take in different revisions while apart end with the
   }),
 );
 
-test('[GUEST6] a yes does not move with its date, and a closed poll takes nothing in', rest, () =>
-  withLink(pollId, async ({ ana, pia, settle }) => {
-    await sayYes(pia, 0);
-    await settle();
-    valuesOf(ana).transact(
-      document => void document.tree(pollTree).set(readPoll(document).answers[0]!.id, 'when', later),
-    );
-    await settle();
-    expect([votersOn(ana), pia.answer.replies]).toEqual([['', '', ''], {}]);
-    valuesOf(ana).transact(({ root }) => void root.set('closed', [['Ana', 1]]));
-    await sayYes(pia, 1);
-    await settle();
-    expect([votersOn(ana), pia.delivery]).toEqual([['', '', ''], 'sent']);
-  }),
+test(
+  '[GUEST6] a yes does not move with its date, and a poll takes nothing in once guests see it closed',
+  rest,
+  () =>
+    withLink(pollId, async ({ ana, pia, settle }) => {
+      await sayYes(pia, 0);
+      await settle();
+      valuesOf(ana).transact(
+        document => void document.tree(pollTree).set(readPoll(document).answers[0]!.id, 'when', later),
+      );
+      await settle();
+      expect([votersOn(ana), pia.answer.replies]).toEqual([['', '', ''], {}]);
+      valuesOf(ana).transact(({ root }) => void root.set('closed', [['Ana', 1]]));
+      await settle();
+      await sayYes(pia, 1);
+      await settle();
+      expect([votersOn(ana), pia.delivery]).toEqual([['', '', ''], 'unsent']);
+    }),
 );
 
 test('[GUEST6] a request for a slot that has moved, or beyond the limit, is refused', rest, () =>
@@ -341,4 +350,182 @@ test(
       await settle();
       for (const member of [ana, bo]) expect(await wordsOn(member)).toEqual(new Set());
     }),
+);
+
+const selfOf = ({ name, runtime }: Member) => ({ deviceId: runtime.replica.deviceId, name, colour: 1 });
+
+test('[GUEST14] one browser answers for two, a second joins only by the personal link, and equal names stay apart', () =>
+  withLink(pollId, async ({ ana, world, link, settle }) => {
+    const storage = new Map<string, string>();
+    const phone = await openAsGuest(world, `${link}).`, storage);
+    await sayYes(phone, 0, 'Mia');
+    expect([phone.isOtherName(' mia'), phone.isOtherName('Tom')]).toEqual([false, true]);
+    phone.person = phone.newPerson();
+    world.host.isDown = true;
+    await sayYes(phone, 1, 'Tom');
+    world.host.isDown = false;
+    const reloaded = await openAsGuest(world, link, storage);
+    expect(reloaded.people.map(({ answer, delivery }) => `${answer.name} ${delivery}`)).toEqual([
+      'Mia sent',
+      'Tom sent',
+    ]);
+    await sayYes(await openAsGuest(world, phone.personalFragment), 2, 'Tom');
+    await sayYes(await openAsGuest(world, link), 1, 'Mia');
+    await settle();
+    expect(votersOn(ana)).toEqual(['Mia (guest)', 'Mia (guest)', 'Tom (guest)']);
+    expect(sharedNames(readGuests(valuesOf(ana).document), ['Ana', 'tom'])).toEqual(['Tom', 'Mia']);
+  }));
+
+test('[GUEST15] with nobody online, requests keep their places and show to others until they are cancelled', () =>
+  withLink(shiftsId, async ({ ana, world, link, pia, settle }) => {
+    await ana.runtime.close();
+    const quin = await openAsGuest(world, link);
+    const waiting = async () => {
+      const sue = await openAsGuest(world, link);
+      return itemsOf(sue).map(item => sue.waitingFor(item).length);
+    };
+    await book(pia, 0);
+    await book(quin, 0, 'Quin');
+    await book(pia, 1);
+    expect(await waiting()).toEqual([2, 1, 0]);
+    await pia.cancel('Pia', pia.requests[1]!);
+    expect(await waiting()).toEqual([2, 0, 0]);
+    await ana.visit();
+    await settle(quin);
+    expect([statesOf(pia, quin), await waiting()]).toEqual([
+      ['confirmed', 'taken'],
+      [0, 0, 0],
+    ]);
+  }));
+
+test(
+  '[GUEST15] a request without an entry in the queue, as from 1.1, counts by the inbox’s order',
+  rest,
+  () =>
+    withLink(shiftsId, async ({ ana, world, link, pia, settle }) => {
+      await ana.runtime.close();
+      const [quin, sue] = [await openAsGuest(world, link), await openAsGuest(world, link)];
+      await book(pia, 2);
+      world.host.intercept = async (request, _address, serve) =>
+        request.type === 'put' && !request.isLock ? { type: 'refused', reason: 'mailbox-full' } : serve();
+      await book(quin, 2, 'Quin');
+      world.host.intercept = undefined;
+      await book(sue, 2, 'Sue');
+      await ana.visit();
+      await settle(quin, sue);
+      expect(statesOf(pia, quin, sue)).toEqual(['confirmed', 'confirmed', 'taken']);
+    }),
+);
+
+test('[GUEST7] with the decider online on a line of 100 ms, a guest is confirmed within three virtual seconds', () =>
+  withLink(shiftsId, async ({ ana, world, pia }) => {
+    ana.line = { ...ana.line, delayMs: 50 };
+    await world.sleep(5000);
+    await book(pia, 0);
+    await world.sleep(3000);
+    await pia.refresh();
+    expect(statesOf(pia)).toEqual(['confirmed']);
+  }));
+
+test('[GUEST6] an answer that comes just before the closed view counts, and is marked late', () =>
+  withLink(pollId, async ({ ana, world, pia, settle }) => {
+    const directory = new Directory();
+    valuesOf(ana).transact(document => void setClosed(selfOf(ana), true, directory)(document));
+    world.host.intercept = async (request, _address, serve) => {
+      if (request.type === 'put' && request.owner === ana.guests.links[0]!.id && pia.delivery === 'none')
+        await sayYes(pia, 0);
+      return serve();
+    };
+    await settle();
+    const { document } = valuesOf(ana);
+    expect([
+      pia.delivery,
+      readClosing(document, readRespondents(document, directory), directory)?.late,
+    ]).toEqual(['received', ['Pia (guest)']]);
+  }));
+
+test(
+  '[GUEST16] a receipt names the choices that were renamed or deleted, until its guest answers again',
+  rest,
+  () =>
+    withLink(pollId, async ({ ana, pia, settle }) => {
+      valuesOf(ana).transact(document => ['Zoo', 'Lake'].forEach(title => void addAnswer(document, title)));
+      await settle();
+      await pia.reply('Pia', Object.fromEntries(itemsOf(pia).map(id => [id, 'y'])));
+      valuesOf(ana).transact(document => {
+        const nodeOf = (wanted: string) =>
+          readPoll(document).answers.find(({ title }) => title === wanted)!.id;
+        document.tree(pollTree).set(nodeOf('Zoo'), 'title', 'Museum');
+        trashNode(document.tree(pollTree), nodeOf('Lake'), selfOf(ana));
+      });
+      await settle();
+      expect(pia.person.receipt?.changes).toEqual([
+        { was: 'Zoo', item: expect.any(String) as string },
+        { was: 'Lake' },
+      ]);
+      await pia.reply('Pia', pia.answer.replies);
+      await settle();
+      expect(pia.person.receipt?.changes).toBeUndefined();
+    }),
+);
+
+test('[GUEST1] no view holds a link that opens a space, however it is wrapped or cut', () =>
+  withLink(pollId, async ({ ana, world, link }) => {
+    const invitation = `https://club.test/s${ana.runtime.locks.shareLink()}`;
+    const secret = invitation.split('#')[1]!;
+    const harmless = ['https://club.test/#Anfahrt-und-Parken-am-See', `https://club.test/guest.html#${link}`];
+    const texts = [
+      `(${invitation}).`,
+      secret,
+      `https://mail.test/?to=${encodeURIComponent(invitation)}`,
+      ...harmless,
+    ];
+    valuesOf(ana).transact(({ root }) => void root.set('description', texts.join(' ')));
+    const page = {
+      title: invitation.slice(0, -2),
+      nodes: [...texts, ['a', ['Start'], invitation] as const],
+      atMs: 1,
+      hash: '',
+    };
+    for (const fragment of [
+      await linkTo(ana, firstPageIdOf(nobleCrypto, ana.runtime.spaceId), { page }),
+      link,
+    ]) {
+      const view = JSON.stringify((await openAsGuest(world, fragment)).view);
+      expect([secret.slice(4, 14), ...harmless].filter(text => view.includes(text))).toEqual(harmless);
+    }
+  }));
+
+test('[GUEST3] a recovered device publishes in a locked space that has no other writer', rest, () =>
+  inClub(async ({ ana }, world) => {
+    addGuestDocuments(ana);
+    await keepOnly(world, ana);
+    const code = await new Rights(world, () => undefined).printCode(ana);
+    const pia = await openAsGuest(world, await linkTo(ana, shiftsId));
+    await world.sleep(roundsMs);
+    await ana.crash();
+    await book(pia, 0);
+    const phone = new Member(world, 'Phone', await linkBy(world, code, ana));
+    await phone.visit();
+    expect(await claim(world, phone, code)).toBe(true);
+    expect(phone.takeover.recover()).toBeUndefined();
+    await world.sleep(roundsMs);
+    await pia.refresh();
+    expect(statesOf(pia)).toEqual(['confirmed']);
+  }),
+);
+
+test('[GUEST9] guests’ visits keep the view, the inbox and the queue, and an unused link expires', rest, () =>
+  withLink(shiftsId, async ({ ana, world, link, pia }) => {
+    await ana.runtime.close();
+    await book(pia, 0);
+    const after = async (days: number) => {
+      await world.sleep(days * dayMs);
+      await world.host.mailboxes.sweep();
+      const sue = await openAsGuest(world, link);
+      return [sue.state, sue.waiting, sue.waitingFor(itemsOf(pia)[0]!).length];
+    };
+    for (const days of [59, 59]) expect(await after(days)).toEqual(['open', 1, 1]);
+    expect(await after(ana.guests.keptDays + 1)).toEqual(['missing', 0, 0]);
+  }),
 );

@@ -23,7 +23,17 @@ import { pick, type Story } from './steps.ts';
 import { eventually, violationIn } from './violation.ts';
 import { VirtualWorld } from './world.ts';
 
-const weights = { vote: 5, book: 8, cancel: 1, visit: 2, leave: 3, rename: 1, toggleSlot: 1, togglePoll: 2, deletePoll: 1 };
+const weights = {
+  vote: 5,
+  book: 8,
+  cancel: 1,
+  visit: 2,
+  leave: 3,
+  rename: 1,
+  toggleSlot: 1,
+  togglePoll: 2,
+  deletePoll: 1,
+};
 /** Two to a browser. */
 const children = ['Mia', 'Tom', 'Una', 'Vic', 'Wim', 'Xia'];
 /** Their first letters stay when they are renamed. */
@@ -42,7 +52,9 @@ interface FamiliesPlan {
 
 export function planFamilies(seed: string): FamiliesPlan {
   const random = new SeededRandom(seed).split('families');
-  const kinds = Object.entries(weights).flatMap(([kind, weight]) => Array<Step['kind']>(weight).fill(kind as Step['kind']));
+  const kinds = Object.entries(weights).flatMap(([kind, weight]) =>
+    Array<Step['kind']>(weight).fill(kind as Step['kind']),
+  );
   const steps = Array.from({ length: 30 }, () => ({
     kind: pick(random, kinds),
     who: random.below(children.length),
@@ -90,7 +102,9 @@ class Families {
   async run({ steps }: FamiliesPlan): Promise<void> {
     await this.#begin();
     for (const step of steps) {
-      this.story.push(`${String(this.#world.nowMs)} ms: ${step.kind} ${String(step.who)} ${String(step.choice)}`);
+      this.story.push(
+        `${String(this.#world.nowMs)} ms: ${step.kind} ${String(step.who)} ${String(step.choice)}`,
+      );
       await this.#step(step);
       await this.#world.sleep(step.pauseMs);
     }
@@ -105,8 +119,14 @@ class Families {
     const ana = this.#ana;
     await ana.visit();
     const { documents, locks } = ana.runtime;
-    documents.valuesOf(pollId).transact(document => ['Zoo', 'Lake', 'Hill'].forEach(title => void addAnswer(document, title)));
-    documents.valuesOf(shiftsId).transact(document => slots.forEach(title => void addBookable(document, { title, kind: 'slot', places: 1 })));
+    documents
+      .valuesOf(pollId)
+      .transact(document => ['Zoo', 'Lake', 'Hill'].forEach(title => void addAnswer(document, title)));
+    documents
+      .valuesOf(shiftsId)
+      .transact(document =>
+        slots.forEach(title => void addBookable(document, { title, kind: 'slot', places: 1 })),
+      );
     this.#nodes = documents.valuesOf(shiftsId).document.tree(sheetTree).children();
     ana.catalogue.transact(catalogue => {
       addDocument(catalogue, pollId, 'poll', 'Outing');
@@ -139,7 +159,11 @@ class Families {
   }
 
   /** At once, before the device has looked into any mailbox. */
-  async #organise(member: Member, kind: Exclude<Step['kind'], 'vote' | 'book' | 'cancel' | 'leave'>, choice: number): Promise<void> {
+  async #organise(
+    member: Member,
+    kind: Exclude<Step['kind'], 'vote' | 'book' | 'cancel' | 'leave'>,
+    choice: number,
+  ): Promise<void> {
     const { documents, replica } = member.runtime;
     const by = { deviceId: replica.deviceId, name: member.name, colour: 1 };
     const sheet = documents.valuesOf(shiftsId);
@@ -157,7 +181,12 @@ class Families {
         sheet.transact(() => void (trashNode(tree, node, by) || restoreNode(tree, node, false)));
         break;
       case 'togglePoll':
-        documents.valuesOf(pollId).transact(document => void setClosed(by, !Array.isArray(document.root.get('closed')), new Directory())(document));
+        documents
+          .valuesOf(pollId)
+          .transact(
+            document =>
+              void setClosed(by, !Array.isArray(document.root.get('closed')), new Directory())(document),
+          );
         break;
       case 'deletePoll':
         await member.mailbox.sync();
@@ -174,8 +203,13 @@ class Families {
   /** The parent opens the link, types the child's name, and answers the page's question if it asks one. */
   async #pageFor(who: number, documentId: DocumentId): Promise<readonly [GuestClient, string]> {
     const name = children[who] ?? '';
-    const page = await openAsGuest(this.#world, this.#fragments.get(documentId) ?? '', this.#browsers[who >> 1]);
-    if (page.isOtherName(name)) page.person = page.people.find(({ id }) => id === this.#ids.get(documentId + name)) ?? page.newPerson();
+    const page = await openAsGuest(
+      this.#world,
+      this.#fragments.get(documentId) ?? '',
+      this.#browsers[who >> 1],
+    );
+    if (page.isOtherName(name))
+      page.person = page.people.find(({ id }) => id === this.#ids.get(documentId + name)) ?? page.newPerson();
     if (page.view !== undefined) this.#ids.set(documentId + name, page.person.id);
     return [page, name];
   }
@@ -195,7 +229,11 @@ class Families {
     if (slot === undefined || slot.free === 0 || earlier.some(one => one.who === who)) return;
     if (earlier.length > 0 && !this.#disturbed.has(slot.label[0])) {
       this.#count('queueChecks');
-      must(page.waitingFor(slot.id).length > 0, 'a requested place does not look free', () => `${name} sees ${slot.label}`);
+      must(
+        page.waitingFor(slot.id).length > 0,
+        'a requested place does not look free',
+        () => `${name} sees ${slot.label}`,
+      );
     }
     await page.book(name, slot.id);
     this.#asked.push({ who, item: slot.id, label: slot.label });
@@ -213,9 +251,15 @@ class Families {
     for (const { runtime } of this.#members)
       for (const [name, choice] of this.#votes) {
         const { answers } = readPoll(runtime.replica.document(pollId));
-        const counted = answers.flatMap(({ voters }, at) => voters.flatMap(voter => (voter.name.startsWith(name) ? at : [])));
+        const counted = answers.flatMap(({ voters }, at) =>
+          voters.flatMap(voter => (voter.name.startsWith(name) ? at : [])),
+        );
         this.#count('childChecks');
-        must(String(counted) === String(choice), 'an answer that was sent in time counts', () => `${name} chose ${String(choice)}, and counts for [${String(counted)}]`);
+        must(
+          String(counted) === String(choice),
+          'an answer that was sent in time counts',
+          () => `${name} chose ${String(choice)}, and counts for [${String(counted)}]`,
+        );
       }
   }
 
@@ -225,11 +269,19 @@ class Families {
     const request = page.requests.find(one => one.item === item);
     const isConfirmed = request?.state === 'confirmed';
     const isFirst = this.#asked.find(one => one.item === item) === asked;
-    must(this.#disturbed.has(label[0]) || isConfirmed === isFirst, 'the first to ask gets the place', () => `${name} reads ${String(request?.state)} for ${label}`);
+    must(
+      this.#disturbed.has(label[0]) || isConfirmed === isFirst,
+      'the first to ask gets the place',
+      () => `${name} reads ${String(request?.state)} for ${label}`,
+    );
     const { bookables } = readBookings(this.#ana.runtime.replica.document(shiftsId), shiftsId);
     if (!isConfirmed || bookables.some(({ title }) => title === label)) return;
     this.#count('changeChecks');
-    must(request.was === label, 'guests see what has changed', () => `${name} had ${label}, and reads ${String(request.was)}`);
+    must(
+      request.was === label,
+      'guests see what has changed',
+      () => `${name} had ${label}, and reads ${String(request.was)}`,
+    );
   }
 }
 
@@ -239,5 +291,13 @@ export async function runFamilies(plan: FamiliesPlan): Promise<Story> {
   const families = new Families(world);
   const violation = await violationIn(world, () => families.run(plan));
   const { counts, story } = families;
-  return { seed: plan.seed, violation, atMs: world.nowMs, counts, hash: String(world.events), story, devices: 2 };
+  return {
+    seed: plan.seed,
+    violation,
+    atMs: world.nowMs,
+    counts,
+    hash: String(world.events),
+    story,
+    devices: 2,
+  };
 }

@@ -36,7 +36,12 @@ export async function runYear(plan: YearPlan): Promise<Story> {
 
 const clubAct = inSteps(planYear, runYear);
 /** Each has a world of its own. */
-const acts = [clubAct, inSteps(planPeople, runPeople), inSteps(planPhones, runPhones), inSteps(planFamilies, runFamilies)];
+const acts = [
+  clubAct,
+  inSteps(planPeople, runPeople),
+  inSteps(planPhones, runPhones),
+  inSteps(planFamilies, runFamilies),
+];
 
 export const yearScenario: AsyncScenario = {
   name: 'year',
@@ -74,7 +79,12 @@ export const yearScenario: AsyncScenario = {
     let sum: Outcome = { seed: args[0], violation: undefined, atMs: 0, counts: {}, hash: '' };
     for (const act of acts) {
       const next = await act.run(...args);
-      sum = { ...next, atMs: sum.atMs + next.atMs, counts: { ...next.counts, ...sum.counts }, hash: act === clubAct ? next.hash : sum.hash };
+      sum = {
+        ...next,
+        atMs: sum.atMs + next.atMs,
+        counts: { ...next.counts, ...sum.counts },
+        hash: act === clubAct ? next.hash : sum.hash,
+      };
       if (sum.violation !== undefined) break;
     }
     return sum;

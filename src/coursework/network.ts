@@ -7,6 +7,7 @@ import { SeededRandom } from '../base/random.ts';
 import { runBytesMax, type Note, type Partition, type RunMessage } from '../experiment/node-run.ts';
 import { EventHeap } from '../sim/event-heap.ts';
 import type { FailureKind, RunFailure } from './failure.ts';
+import { LeaderChase } from './leader-chase.ts';
 import { separates } from './partitions.ts';
 import { distributions, type Plan } from './plan.ts';
 import { clip, decodeEnvelope, show, stringify, type Envelope } from './protocol.ts';
@@ -58,6 +59,7 @@ export class Network {
   readonly #sent = new Map<string, { readonly sinceMs: number; count: number }>();
   /** The receivers of the latest messages between servers. */
   readonly #recentReceivers: string[] = [];
+  #chase: LeaderChase | undefined;
 
   constructor(plan: Plan, isRecording: boolean) {
     this.plan = plan;
@@ -88,13 +90,14 @@ export class Network {
   /** The plan's times count from now. */
   schedulePartitions(): void {
     const { nowMs, plan } = this;
-    for (const { fromMs, untilMs, isAimed = false, ...shape } of plan.partitions) {
+    for (const { fromMs, untilMs, isAimed = false, isChase = false, ...shape } of plan.partitions) {
       const partition = {
         fromMs: nowMs + fromMs,
         untilMs: nowMs + Math.min(untilMs, plan.durationMs),
         ...shape,
       };
       this.partitions.push(partition);
+      if (isChase) this.#chase = new LeaderChase(plan.nodes, this.partitions);
       // A message's fate is decided when it is sent, so the side is chosen a hop ahead.
       if (isAimed)
         this.schedule(
@@ -170,6 +173,7 @@ export class Network {
     const id = this.counts.messages++;
     if (isInternal) this.counts.serverMessages++;
     const dueMs = this.#dueMs(`${from} ${to}`, isInternal ? this.plan.latencyMs : 0);
+    this.#chase?.sending(from, to, body.type === 'error', this.nowMs);
     const isLost = this.#isCut(from, to, dueMs);
     if (this.isRecording) {
       const type = typeof body.type === 'string' ? clip(body.type, 60) : 'message';
@@ -179,7 +183,10 @@ export class Network {
     if (isLost) return;
     if (isInternal) this.#recentReceivers.push(to);
     if (this.#recentReceivers.length > 8 * this.plan.nodes.length) this.#recentReceivers.shift();
-    this.#events.push(dueMs, () => this.receivers.get(to)?.(stringify({ id, ...envelope }), envelope, from));
+    this.#events.push(dueMs, () => {
+      this.#chase?.received(from, to, this.nowMs);
+      this.receivers.get(to)?.(stringify({ id, ...envelope }), envelope, from);
+    });
   }
 
   #dueMs(name: string, latencyMs: number): number {

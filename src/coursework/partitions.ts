@@ -16,6 +16,8 @@ export interface Nemesis {
 export interface PlannedPartition extends Partition {
   /** When it begins, the busiest node takes a place in `side`. Where there is a leader, that is the one. */
   readonly isAimed?: boolean;
+  /** Its side changes with each leader (leader-chase.ts). It is the only partition of its run. */
+  readonly isChase?: boolean;
 }
 
 interface Run {
@@ -28,6 +30,8 @@ interface Run {
 
 /** By seed, how many times faster than the interval partitions change. Seed 1 is calm. */
 const speeds = [8, 1, 4, 2.5];
+/** From this seed on, the odd ones are chases. By default only `lin-kv` runs that many. */
+const firstChaseSeed = 21;
 
 /** Whether the partition drops messages from one node to another. */
 export function separates({ side, ring }: Partition, from: string, to: string): boolean {
@@ -42,6 +46,8 @@ export function drawPartitions(nemesis: Nemesis, run: Run, random: SeededRandom)
   const { nodes, durationMs } = run;
   const partitions: PlannedPartition[] = [];
   if (nodes.length < 2) return partitions;
+  if (nemesis.hasStorms && run.seed >= firstChaseSeed && run.seed % 2 === 1)
+    return [{ fromMs: durationMs / 20, untilMs: durationMs, side: nodes.slice(0, 1), isChase: true }];
   const speed = nemesis.hasStorms ? (speeds[run.seed % speeds.length] as number) : 1;
   // Some bugs need a leader that is cut off, and others a follower.
   const aims = nemesis.hasStorms && Math.floor(run.seed / speeds.length) % 2 === 1;

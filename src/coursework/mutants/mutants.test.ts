@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { useChecker } from '../check.testing.ts';
 import { runSeeds, sourceOf } from './measure.testing.ts';
-import { subjects, survivor } from './mutants.testing.ts';
+import { subjects } from './mutants.testing.ts';
 
 const { runner } = useChecker();
 const slow = { tags: 'slow', timeout: 900_000 };
@@ -18,18 +18,12 @@ describe.each(subjects)('$solution under $workload', subject => {
       expect(failure, `seed ${seed}`).toBeNull();
   });
 
-  test.for(mutants.filter(([name]) => name !== survivor))(
-    'fails the default run if it %s',
-    slow,
-    async ([, edits]) => {
-      let last;
-      for await (last of runSeeds(runner, subject, edits)) if (last.failure !== null) break;
-      expect(last?.failure?.kind).toMatch(
-        /^(?:wrong-|duplicate-id|lost|not-linearizable|anomaly|unavailable)/,
-      );
-      expect(last?.tookEffect).toBe(true);
-    },
-  );
+  test.for(mutants)('fails the default run if it %s', slow, async ([, edits]) => {
+    let last;
+    for await (last of runSeeds(runner, subject, edits)) if (last.failure !== null) break;
+    expect(last?.failure?.kind).toMatch(/^(?:wrong-|duplicate-id|lost|not-linearizable|anomaly|unavailable)/);
+    expect(last?.tookEffect).toBe(true);
+  });
 });
 
 test(

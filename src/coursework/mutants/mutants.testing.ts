@@ -14,9 +14,6 @@ export interface Subject {
   readonly mutants: Readonly<Record<string, readonly Edit[]>>;
 }
 
-/** Figure 8 of the Raft paper. It does harm only after an order of elections that no default seed has. */
-export const survivor = 'commits entries of earlier terms by counting';
-
 // prettier-ignore
 const raft: Subject = {
   solution: 'raft',
@@ -34,7 +31,7 @@ const raft: Subject = {
     'counts refused votes': [['&& body.isGranted', '&& (body.isGranted || effect())']],
     'takes two of five for a majority': [['count > node.ids.length / 2', 'count > node.ids.length / 2 || effect(count === node.ids.length >> 1)']],
     'commits without a majority': [['isMajority(copies) &&', '(isMajority(copies) || effect()) &&']],
-    [survivor]: [['log[index].term === term)', '(log[index].term === term || effect()))']],
+    'commits entries of earlier terms by counting': [['log[index].term === term)', '(log[index].term === term || effect()))']],
     'follows a deposed leader': [['if (body.term < term) return refuse();', 'if (effect(body.term < term)) term = body.term;']],
     'ignores the previous entry’s term': [['if (log[body.prevIndex]?.term !== body.prevTerm) return refuse();', 'if (body.prevIndex >= log.length) return refuse(); effect(log[body.prevIndex].term !== body.prevTerm);']],
     'keeps conflicting entries': [['log.length = index;', 'effect();']],

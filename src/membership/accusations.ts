@@ -189,7 +189,7 @@ export class Accusations {
   }
 
   #tickSuspect(replicaId: ReplicaId, nowMs: number): void {
-    const { table, health, self, monitor } = this.#context;
+    const { table, health, self, monitor, outbox } = this.#context;
     const member = table.get(replicaId);
     const suspicion = member?.suspicion;
     if (member === undefined || suspicion === undefined || member.state !== 'suspect') {
@@ -199,9 +199,15 @@ export class Accusations {
     const waitsMs = suspicion.accuses(self) ? 0 : bystanderWaitsMs;
     if (suspicion.remainingMs(nowMs, health.stretch) + waitsMs > 0) return;
     if (monitor.hears(replicaId)) return;
-    const tired = nowMs - suspicion.sinceMs >= witnessPatience * suspicionMaxMs * health.stretch;
-    if (suspicion.confirmations === 0 && !tired && this.#hasSilentWitness(member, suspicion)) return;
     const { incarnation } = member;
+    const tired = nowMs - suspicion.sinceMs >= witnessPatience * suspicionMaxMs * health.stretch;
+    if (suspicion.confirmations === 0 && !tired && this.#hasSilentWitness(member, suspicion)) {
+      // An accusation that we made while we were cut off has reached nobody, and cannot be refuted.
+      if (suspicion.accuses(self) && !suspicion.isRepeated)
+        outbox.spread({ type: 'suspect', replicaId, incarnation, accuser: self }, { urgent: true });
+      suspicion.isRepeated = true;
+      return;
+    }
     const { confirmations } = suspicion;
     this.#context.trace({ type: 'buried', replicaId, incarnation, confirmations });
     this.#bury(replicaId, { type: 'dead', replicaId, incarnation, ageS: 0 }, nowMs, undefined);

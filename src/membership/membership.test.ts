@@ -91,6 +91,17 @@ test('[MEM22] the other of two is suspected and dies as well, though nobody can 
   expect(crowd.run(crowd.nowMs + 9000, () => all(crowd, at(nodes, 1), 'dead'))).toBe(true);
 });
 
+test('[MEM22] a member that was cut off for a while soon suspects nobody', { tags: 'rest' }, () => {
+  for (const cutMs of [9000, 11_000, 13_000]) {
+    const { crowd, nodes } = settled(21);
+    for (const other of nodes.slice(1)) crowd.cut(at(nodes, 0), other);
+    crowd.run(crowd.nowMs + cutMs);
+    for (const other of nodes.slice(1)) crowd.mend(at(nodes, 0), other);
+    crowd.run(crowd.nowMs + 30_000);
+    expect(nodes.filter(node => !all(crowd, node, 'alive')).length).toBe(0);
+  }
+});
+
 test('[MEM12] a link that is cut condemns nobody: others hear both, and say so', { tags: 'rest' }, () => {
   const { crowd, nodes } = settled(5);
   crowd.cut(at(nodes, 0), at(nodes, 1));

@@ -59,7 +59,7 @@ test('[AGREE35] [AGREE38] two tabs take the vote from each other, and the frozen
   const first = await withSheet(phone, server.url);
   const thaw = await freeze(
     first.page,
-    `peerloom.session.page.write([{ from: 0, to: 0, insert: 'Last words' }])`,
+    `peerloom.session.page.edit([{ from: 0, to: 0, insert: 'Last words' }])`,
   );
   const second = await tab(phone, first.page.url());
   await confirms(second, 'Grill');

@@ -99,13 +99,7 @@ test(
       .last()
       .click();
     await after.page.getByRole('menuitem', { name: 'Remove…' }).click();
-    await pressAndFollow(
-      after.writer,
-      await after.page
-        .getByRole('dialog')
-        .getByRole('button', { name: /^Remove / })
-        .innerText(),
-    );
+    await pressAndFollow(after.writer, 'Ask the others to go along');
     front.redirect = path => front.direct + path;
     await before.page.close();
     await after.page.keyboard.press('Escape');

@@ -81,7 +81,7 @@ test('with no tab open, a guest’s request and a mention notify the organiser, 
     const route = await notified(1, 'A booking request is waiting in Club');
     await bo.writer.connectedTo(0);
     await bo.go('Club');
-    await bo.writer.append(' needs @Ana today');
+    await bo.writer.append('\nWe need @Ana today');
     await notified(2, 'You were mentioned in Club');
     expect(service.received.map(({ body }) => String(body)).join()).not.toContain('Club');
     await expect(pia.getByRole('main')).not.toContainText('Confirmed.');

@@ -7,6 +7,14 @@ const pingMs = 1000;
 const markerOf = (name: string): string => `stealable ${name}`;
 const channelOf = (name: string): BroadcastChannel => new BroadcastChannel(markerOf(name));
 
+/** Chromium delivers broadcasts to a frozen tab, but no answer to a query. A timer would be late in any hidden tab. */
+async function pong(name: string): Promise<void> {
+  await navigator.locks.query();
+  const channel = channelOf(name);
+  channel.postMessage('pong');
+  channel.close();
+}
+
 export const webLocks: TabLocks = {
   request: (name, options) =>
     new Promise((resolve, reject) => {
@@ -16,7 +24,7 @@ export const webLocks: TabLocks = {
         lock &&
         new Promise<void>(release => {
           channel = channelOf(name);
-          channel.onmessage = ({ data }) => data === 'ping' && channel?.postMessage('pong');
+          channel.onmessage = ({ data }) => data === 'ping' && pong(name);
           resolve({ stolen: stolen.signal, release });
         });
       const ended = navigator.locks

@@ -61,6 +61,8 @@ type DeadRumour = Extract<Rumour, { type: 'dead' }>;
 export class Accusations {
   readonly #context: AccusationsContext;
   readonly #suspects = new Set<ReplicaId>();
+  /** Their time ran out unconfirmed, and they were spread once more. */
+  readonly #repeated = new WeakSet<Suspicion>();
   /** Neighbours whose link ended without a farewell, and when. */
   readonly #lost = new Map<ReplicaId, number>();
   readonly #islands = new Set<ReplicaId>();
@@ -203,9 +205,9 @@ export class Accusations {
     const tired = nowMs - suspicion.sinceMs >= witnessPatience * suspicionMaxMs * health.stretch;
     if (suspicion.confirmations === 0 && !tired && this.#hasSilentWitness(member, suspicion)) {
       // An accusation that we made while we were cut off has reached nobody, and cannot be refuted.
-      if (suspicion.accuses(self) && !suspicion.isRepeated)
+      if (suspicion.accuses(self) && !this.#repeated.has(suspicion))
         outbox.spread({ type: 'suspect', replicaId, incarnation, accuser: self }, { urgent: true });
-      suspicion.isRepeated = true;
+      this.#repeated.add(suspicion);
       return;
     }
     const { confirmations } = suspicion;

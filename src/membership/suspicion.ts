@@ -28,8 +28,6 @@ export function suspicionTimeoutMs(confirmations: number, config: SuspicionConfi
 }
 
 export class Suspicion {
-  /** Its time ran out unconfirmed, and the accuser has spread it once more. */
-  isRepeated = false;
   readonly #accusers: Set<ReplicaId>;
   readonly #config: SuspicionConfig;
   #sinceMs: number;

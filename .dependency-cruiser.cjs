@@ -560,6 +560,10 @@ module.exports = {
         npm('@nats-io/transport-node'),
         // Asked for by `--mailboxes` alone.
         '^src/(mailbox/(admission|announcements|keys|list-delta|messages)|space/process/durable-files)\\.ts$',
+        // For `--push` and `--lan`.
+        '^src/push/(bell|client|encryption)\\.ts$',
+        npm('selfsigned'),
+        npm('qr'),
         // Asked for by `--keep` alone.
         '^headless/(household|natives|options)\\.ts$',
         // The command ends with npm, and in a clone runs from its sources.

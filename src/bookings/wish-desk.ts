@@ -202,7 +202,8 @@ export class WishDesk {
     if (isLed) sheet.claims.settle(client, nowMs, this.#asker.wallMs?.() ?? 0, inherited);
     /** A guest cannot ask for itself. It waits only for tickets in hand, which are about to come back. */
     const isPrompt = ({ deviceId, resource }: Wish): boolean =>
-      isGuestId(deviceId) && [...client.owners(resource).values()].every(name => document.map('wishes').has(name));
+      isGuestId(deviceId) &&
+      [...client.owners(resource).values()].every(name => document.map('wishes').has(name));
     const isOpen = (stored: Wish): boolean => {
       const [had, state] = [placeBefore(stored), client.wish(stored.name)];
       const wish = had === undefined && state === undefined ? sheet.claims.route(stored) : stored;

@@ -3,7 +3,7 @@ const ends = /[\ue000\ue001]/;
 
 /** The highlight lies inside the text's own marks, which must stay next to what surrounds them. */
 export const highlighted = (markdown: string): string =>
-  markdown.replace(/^([*_~]*)([^]*?)([*_~]*)$/, '$1\ue000$2\ue001$3');
+  markdown.replace(/^([*_~]*)((?:\\[^]|[^\\]|\\$)*?)([*_~]*)$/, '$1\ue000$2\ue001$3');
 
 /** Wraps what was `highlighted` in elements of this name. */
 export function highlight(root: HTMLElement, tag: 'ins' | 'mark'): HTMLElement {

@@ -180,8 +180,8 @@ const typeBehindPrefix = EditorView.inputHandler.of((view, from, to, text) => {
   if (from !== to || !empty || /[#>\n]/.test(text) || view.compositionStarted) return false;
   // A sign that was just typed before a blank only looks like a prefix.
   if (
-    head > line.from + prefixOf(line.text).length ||
-    (view.state.field(typing)?.to === head && head > line.from)
+    /\S/.test(line.text.slice(prefixOf(line.text).length, head - line.from)) ||
+    (view.state.field(typing)?.to === head && /\S/.test(line.text.charAt(head - line.from - 1)))
   )
     return false;
   // The number of an item is the only part of a prefix that people edit.

@@ -36,7 +36,9 @@ export function typedMarkdown({ doc, selection }: EditorState, text: string): st
 export function markdownOfPaste(state: EditorState, data: DataTransfer): string {
   const text = cleanText(data.getData('text/plain') || data.getData('text/uri-list'));
   const own = isPlainKey ? undefined : ownMarkdown(data);
-  if (isInCode(state) && (!text.includes('\n') || isVerbatim(state, state.selection.main))) return text;
+  // Text at a fence goes beside the block, and several lines end a span of code.
+  const isInSpan = !text.includes('\n') && !isWithin(state, ['FencedCode']);
+  if (isInCode(state) && (isInSpan || isVerbatim(state, state.selection.main))) return text;
   if (own !== undefined) return cleanText(own);
   return isPlainKey || data.types.includes('text/html')
     ? literalText(text, text.includes('\n') || beginsLine(state.doc, state.selection.main.from))
@@ -50,6 +52,9 @@ export function pasting(state: EditorState, data: DataTransfer): TransactionSpec
   const how = { userEvent: 'input.paste', scrollIntoView: true };
   const neighbours =
     state.sliceDoc(Math.max(0, main.from - 2), main.from) + state.sliceDoc(main.to, main.to + 2);
+  // The rest of the line would be one more row of a table that ends the text.
+  const gap =
+    markdown.endsWith('|\n') && main.to < state.doc.lineAt(main.to).to && !isInCode(state) ? '\n' : '';
   // A heading, a list or a table cannot begin in the middle of a line.
   if (
     (ownMarkdown(data) === undefined && !markdown.includes('\n')) ||
@@ -58,7 +63,7 @@ export function pasting(state: EditorState, data: DataTransfer): TransactionSpec
     (isInCode(state) && !markdown.includes('\n')) ||
     !hasBlockAtEdge(markdown, main.from === state.doc.lineAt(main.from).from)
   )
-    return { ...state.replaceSelection(markdown), ...how };
-  const { changes, end } = (isWithin(state, ['Table']) ? fittedInTable : fitted)(state, main, markdown);
+    return { ...state.replaceSelection(markdown + gap), ...how };
+  const { changes, end } = (isWithin(state, ['Table']) ? fittedInTable : fitted)(state, main, markdown + gap);
   return { changes, selection: { anchor: end }, ...how };
 }

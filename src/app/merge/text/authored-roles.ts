@@ -105,6 +105,8 @@ function replay(
   { first, last: edit }: Turn,
   roles: Roles,
   originals: ReadonlyMap<Unit, Char>,
+  /** What markup was before typing made it text. A composed word does that until it is complete. */
+  former: Roles,
 ): void {
   const knew = after(first);
   const before: Version = other => other !== first && knew(other);
@@ -126,6 +128,11 @@ function replay(
   const isDelimiter = (char: Char): boolean =>
     spanOf(isNew.has(char) ? is.get(char) : roles.get(char)) !== undefined;
   const rewrote = added.some(isDelimiter) || seen.some(char => isDelimiter(char) && !isIn(version, char));
+  // They were markup after all, as which an undo must bring them back.
+  for (const char of rewrote ? seen : []) {
+    const role = former.get(char);
+    if (role && !isIn(version, char)) roles.set(char, role);
+  }
   const isRewritten =
     rewrote && left.every(char => isDelimiter(char) === (spanOf(is.get(char)) !== undefined));
   for (const role of new Set(is.values())) {
@@ -149,11 +156,17 @@ function replay(
     (!/[`\\]|~~~/.test(textOf(added)) && !(wasSound && seen.length + added.length === left.length))
   )
     return;
-  for (const char of left) if (wasSound && was.has(char) && !is.has(char)) roles.delete(char);
+  for (const char of left) {
+    const role = roles.get(char);
+    if (!role || !wasSound || !was.has(char) || is.has(char)) continue;
+    former.set(char, role);
+    roles.delete(char);
+  }
 }
 
 export function authoredRoles(chars: readonly Char[]): Roles {
   const roles = readRoles(viewOf(chars, () => false));
+  const former: Roles = new Map();
   const turns = turnsOf(chars);
   const originals = originalsIn(
     chars,
@@ -187,7 +200,7 @@ export function authoredRoles(chars: readonly Char[]): Roles {
       at => at < from && chars.slice(at, at + 1).some(char => isIn(version, char)),
     );
     const isNearCode = fencesAbove.length % 2 === 1 || fences.some(at => from <= at && at < to);
-    replay(isNearCode ? chars : chars.slice(from, to), turn, roles, originals);
+    replay(isNearCode ? chars : chars.slice(from, to), turn, roles, originals, former);
   }
   return roles;
 }

@@ -48,6 +48,8 @@ const textOf = ({ lines, tables }: Drawn): string =>
   [...lines.map(({ text }) => text), ...tables.flat(2)].join('\n');
 const countIn = (text: string, part: string): number => text.split(part).length - 1;
 const plain = (source: string): string => source.replace(/\\([!-/:-@[-`{-~])/g, '$1');
+/** A style's star must not pass for one that was text. */
+const unstarred = (source: string): string => plain(source.replace(/(?<!\\)\*/g, ''));
 const withoutMarks = (source: string): string => source.replace(/\]\([^)]*\)|[*_~`[\\]/g, '');
 const pairsIn = (letters: readonly string[]): Pair[] =>
   letters.slice(1).map((letter, at) => [letters[at] ?? '', letter]);
@@ -195,7 +197,10 @@ export class Model {
         isElsewhere === true ||
         deletes.includes(text) ||
         plain(near + deletes + reviewOf(before)).includes(text);
-      if (isInReach && countIn(is, text) < countIn(was, text)) phrase.isEdited = true;
+      const isGone =
+        countIn(is, text) < countIn(was, text) ||
+        countIn(unstarred(after.source), text) < countIn(unstarred(before.source), text);
+      if (isInReach && isGone) phrase.isEdited = true;
       if (copies !== '' && text.split('').some(unit => copies.includes(unit)) && /\p{P}/u.test(text))
         phrase.isEdited = true;
     }

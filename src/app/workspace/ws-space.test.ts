@@ -111,9 +111,13 @@ describe('keyboard', () => {
 describe('behaviour', () => {
   test('the bar names the page as it is written', async () => {
     await open('');
-    await expect.element(page.getByRole('heading', { level: 1 })).toHaveTextContent('Untitled');
+    await expect
+      .element(page.getByRole('banner').getByRole('heading', { level: 1 }))
+      .toHaveTextContent('Untitled');
     await userEvent.keyboard('# Ferry');
-    await expect.element(page.getByRole('heading', { level: 1 })).toHaveTextContent('Ferry');
+    await expect
+      .element(page.getByRole('banner').getByRole('heading', { level: 1 }))
+      .toHaveTextContent('Ferry');
     expect(document.title).toBe('Ferry · Peerloom');
   });
 
@@ -183,7 +187,7 @@ describe('behaviour', () => {
 
   test('the bar shows the title of a document once its own is out of sight', async () => {
     await open(`# Plan\n${'\nwords'.repeat(200)}`);
-    const title = page.getByRole('heading', { level: 1 });
+    const title = page.getByRole('banner').getByRole('heading', { level: 1 });
     const width = () => title.element().getBoundingClientRect().width;
     expect(width()).toBe(1);
     const scroller = root().querySelector('.cm-scroller')!;

@@ -178,7 +178,9 @@ class Families {
         break;
       case 'toggleSlot':
         this.#disturbed.add(title[0]);
-        sheet.transact(() => { if (!trashNode(tree, node, by)) restoreNode(tree, node, false); });
+        sheet.transact(() => {
+          if (!trashNode(tree, node, by)) restoreNode(tree, node, false);
+        });
         break;
       case 'togglePoll':
         documents

@@ -65,7 +65,7 @@ function turnsOf(chars: readonly Char[]): Turn[] {
 }
 
 /** The character that each restored one stands for. */
-function originalsIn(chars: readonly Char[], edits: readonly Edit[]): Map<Unit, Char> {
+export function originalsIn(chars: readonly Char[], edits: readonly Edit[]): Map<Unit, Char> {
   const originals = new Map<Unit, Char>();
   const restores = edits.flatMap(({ ops }) => ops.filter(op => op.type === 'restore'));
   const byId = new Map(restores.length > 0 ? chars.map(char => [opKey(char.id), char]) : []);

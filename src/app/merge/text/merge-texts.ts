@@ -24,6 +24,7 @@ import { repairMarkup } from './repair-markup.ts';
 import { replacementsIn, type Replacement } from './replacements.ts';
 import { Repair, shownOf, split, splitCells, textOf, unreadable, type Char, type Edit } from './weave.ts';
 import type { Batches } from '../../../replica/documents/text-ops.ts';
+import { undoneRivals } from './undone-rivals.ts';
 import { separateWords } from './whole-words.ts';
 
 type Session = SpaceSession & { readonly replica: Replica };
@@ -75,6 +76,8 @@ function examine(
   );
   found.push(...moved);
   if (isIncomplete(recent)) return found;
+  const kept = new Set(found.flatMap(({ kept }) => kept.map(({ id }) => id)));
+  repair.delete(undoneRivals(chars).filter(({ id }) => !kept.has(id)));
   const leaving = new Set(found.flatMap(({ dropped }) => dropped.map(({ at }) => at)));
   if (!hasDuplicate)
     separateWords(

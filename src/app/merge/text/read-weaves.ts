@@ -123,6 +123,9 @@ function looksDamaged(lines: string): boolean {
   );
 }
 
+const restoresDigits = (edit: Edit): boolean =>
+  isUndo(edit) && edit.ops.some(op => op.type === 'insert' && /\p{N}/u.test(op.text));
+
 export interface Weave {
   /** With every edit of the history. */
   readonly chars: readonly Char[];
@@ -211,6 +214,7 @@ export function weavesOf(
     ({ from, to, edits: here }) =>
       to - from <= weaveUnitsMax &&
       (roundsOf([...here].sort((a, b) => a.order - b.order)).length > 0 ||
+        [...here].some(restoresDigits) ||
         looksDamaged(whole.slice(from, to))),
   );
   if (regions.length === 0) return [];

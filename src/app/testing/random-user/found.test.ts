@@ -51,6 +51,16 @@ const stories: readonly (readonly [name: string, text: string, turns: readonly T
     ],
     /^- \[ \] a(\n- \[ \] [bc]){2}$/,
   ],
+  ['typing among a heading’s blanks keeps its order', '# a b', [[0, '‸a‸', ' cd']], /^# +cd ?b$/],
+  [
+    'a pasted table does not take in the rest of the line',
+    'xy\n\nz\n\n| a |\n| --- |\n| b |\n\nEnd',
+    [
+      [0, '‸z\n\n| a |\n| --- |\n| b |\n‸', '{cut}'],
+      [0, 'x‸y', '{paste}'],
+    ],
+    /\| b \|\n\ny\n/,
+  ],
   [
     'two whole words get a space',
     'Cook: ',
@@ -218,6 +228,11 @@ test('deleting a competing value settles it, and undo brings it back', async () 
 test('a competing value that is cut and pasted keeps all versions', { tags: 'rest' }, async () => {
   await merged('Bus 300 return', [...prices, 'meet', [2, '‸', '{Mod-a}{cut}{paste}']]);
   expect(await screens()).toMatch(/^Bus (350 \/ 380|380 \/ 350) return$/);
+});
+
+test.for([0, 1])('side %i of a competing number undoes without a splice', { tags: 'rest' }, async device => {
+  await merged('Nets 120', [[0, '‸120‸', '35'], [1, '‸120‸', '48'], 'meet', [device, '‸', '{Mod-z}']]);
+  expect(await screens()).toMatch(/^Nets (120|35|48) \/ (35|48)$/);
 });
 
 test('values from before an erasure compete', { tags: 'rest' }, async () => {

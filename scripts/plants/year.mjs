@@ -46,7 +46,7 @@ export const yearPlants = [
     'src/space/services/seat-fence.ts',
     ['gapMs <= stallMs', 'true'],
   ),
-  plant('second-child-replaces-first', 0, 'a changed name asks nothing', 'src/guests/client.ts', [
+  plant('second-child-replaces-first', 1, 'a changed name asks nothing', 'src/guests/client.ts', [
     '!isSameName(name, this.answer.name)',
     'false',
   ]),
@@ -57,7 +57,7 @@ export const yearPlants = [
     'src/guests/queue.ts',
     ['.sort((a, b) => a.at - b.at)', ''],
   ),
-  plant('closing-drops-answers', 0, 'a closed poll takes nothing in', 'src/guests/members/intake.ts', [
+  plant('closing-drops-answers', 9, 'a closed poll takes nothing in', 'src/guests/members/intake.ts', [
     '!isOver &&',
     "!Array.isArray(document.root.get('closed')) &&",
   ]),

@@ -55,8 +55,10 @@ export function planFamilies(seed: string): FamiliesPlan {
   const kinds = Object.entries(weights).flatMap(([kind, weight]) =>
     Array<Step['kind']>(weight).fill(kind as Step['kind']),
   );
-  const steps = Array.from({ length: 30 }, () => ({
-    kind: pick(random, kinds),
+  const rush = pick(random, [0, 7]);
+  const steps = Array.from({ length: 30 }, (_, at) => ({
+    // A fresh link is often answered by several before an organiser is back.
+    kind: at < rush ? 'book' : pick(random, kinds),
     who: random.below(children.length),
     choice: random.below(1200),
     pauseMs: random.below(pick(random, [50, 500, 4000])),

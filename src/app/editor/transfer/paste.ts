@@ -45,16 +45,22 @@ export function markdownOfPaste(state: EditorState, data: DataTransfer): string 
     : typedMarkdown(state, text);
 }
 
+/** A table needs an empty line between itself and the words of the line that it splits. */
+function withTablesApart(state: EditorState, markdown: string): string {
+  if (isInCode(state)) return markdown;
+  const { from, to } = state.selection.main;
+  const before = markdown.startsWith('\n|') && from > state.doc.lineAt(from).from ? '\n' : '';
+  const after = markdown.endsWith('|\n') && to < state.doc.lineAt(to).to ? '\n' : '';
+  return before + markdown + after;
+}
+
 export function pasting(state: EditorState, data: DataTransfer): TransactionSpec {
-  const markdown = markdownOfPaste(state, data);
+  const markdown = withTablesApart(state, markdownOfPaste(state, data));
   if (markdown === '') return {};
   const { main } = state.selection;
   const how = { userEvent: 'input.paste', scrollIntoView: true };
   const neighbours =
     state.sliceDoc(Math.max(0, main.from - 2), main.from) + state.sliceDoc(main.to, main.to + 2);
-  // The rest of the line would be one more row of a table that ends the text.
-  const gap =
-    markdown.endsWith('|\n') && main.to < state.doc.lineAt(main.to).to && !isInCode(state) ? '\n' : '';
   // A heading, a list or a table cannot begin in the middle of a line.
   if (
     (ownMarkdown(data) === undefined && !markdown.includes('\n')) ||
@@ -63,7 +69,7 @@ export function pasting(state: EditorState, data: DataTransfer): TransactionSpec
     (isInCode(state) && !markdown.includes('\n')) ||
     !hasBlockAtEdge(markdown, main.from === state.doc.lineAt(main.from).from)
   )
-    return { ...state.replaceSelection(markdown + gap), ...how };
-  const { changes, end } = (isWithin(state, ['Table']) ? fittedInTable : fitted)(state, main, markdown + gap);
+    return { ...state.replaceSelection(markdown), ...how };
+  const { changes, end } = (isWithin(state, ['Table']) ? fittedInTable : fitted)(state, main, markdown);
   return { changes, selection: { anchor: end }, ...how };
 }

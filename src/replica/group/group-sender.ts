@@ -98,21 +98,23 @@ export class GroupSender {
   }
 
   frame(to: MemberId, frame: Uint8Array, charterId: string | undefined, isRoutine = false): void {
-    for (const { known, peer } of this.#knownMembers.here(charterId)) {
-      if (known.member !== to) continue;
-      const { replicaId, linkId, through } = peer;
-      const bytes = encodeFrame(frame);
-      if (through !== undefined) this.#relay.send(replicaId, bytes);
-      else
-        this.#host.emit({
-          type: 'send',
-          linkId,
-          lane: laneOf(bytes),
-          bytes,
-          routine: isRoutine ? 'frame' : undefined,
-        });
-      return;
-    }
+    const tabs = this.#knownMembers
+      .here(charterId)
+      .flatMap(({ known, peer }) => (known.member === to ? peer : []));
+    // A frozen tab keeps its link for a while after another has taken its seat.
+    const peer = tabs.find(({ isConnected }) => isConnected) ?? tabs[0];
+    if (peer === undefined) return;
+    const { replicaId, linkId, through } = peer;
+    const bytes = encodeFrame(frame);
+    if (through !== undefined) this.#relay.send(replicaId, bytes);
+    else
+      this.#host.emit({
+        type: 'send',
+        linkId,
+        lane: laneOf(bytes),
+        bytes,
+        routine: isRoutine ? 'frame' : undefined,
+      });
   }
 }
 

@@ -27,5 +27,7 @@ const byKind = {
     reminder: 'please read',
   },
 };
+/** Its guests' requests wait for a member's device. */
+export const hasRequests = ({ kind }: ListedDocument): boolean => kind === 'bookings';
 export const wordsFor = ({ kind }: ListedDocument) =>
   byKind[kind === 'poll' || kind === 'bookings' ? kind : 'page'];

@@ -21,7 +21,7 @@ import { frameWords } from '../session/frame-words.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { copyPage, isOutdated } from './page-copy.ts';
 import { statusWords, words } from './words.ts';
-import { wordsFor } from '../documents/guest-words.ts';
+import { hasRequests, wordsFor } from '../documents/guest-words.ts';
 import { findPublicRoot, forOthers, isLocalOnly } from '../session/public-root.ts';
 import { sharedNamesNote } from './shared-names.ts';
 
@@ -155,7 +155,7 @@ class WsGuestLink extends LitElement {
       <p>${about}</p>
       <p><small>${limits}</small></p>
       ${links.length === 0 ? this.#offer(guests.length > 0) : links.map(link => this.#link(link))}
-      ${document.kind === 'bookings' && links.length > 0 ? html`<ws-notify-switch for-push></ws-notify-switch>` : nothing}
+      ${hasRequests(document) && links.length > 0 ? html`<ws-notify-switch for-push></ws-notify-switch>` : nothing}
       <p role="status">${isEnding ? words.ending : this.remark}</p>
       <p role="alert">${this.problem}</p>
       ${guests.length === 0 ? nothing : this.#answers(guests)}

@@ -28,7 +28,7 @@ import { run } from '../../space/mailbox/ports.ts';
 import type { Jobs } from '../../space/runtime/jobs.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
 import { holderOf, inOneTab } from '../../space/runtime/frozen-tabs.ts';
-import { listAnswerable } from '../session/answerable.ts';
+import { listAnswerable } from '../documents/answerable.ts';
 
 /** A visit that is still changing keys after this long gives up, and the next tries again. */
 const rekeyWithinMs = 10_000;

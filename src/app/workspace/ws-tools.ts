@@ -25,7 +25,7 @@ import type { WsPalette } from './ws-palette.ts';
 import type { WsShortcuts } from './ws-shortcuts.ts';
 import { watchOwnCode } from '../safety/own-code.ts';
 import { watchBrowser } from './browser-notices.ts';
-import { listAnswerable } from '../session/answerable.ts';
+import { listAnswerable } from '../documents/answerable.ts';
 import { watchBells } from '../push/watch.ts';
 
 /** Whether the target is a place where people write. */

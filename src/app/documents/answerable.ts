@@ -3,7 +3,7 @@ import { ownDocumentsPrefix } from '../../guests/own-documents.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
-import { documentHref } from './route.ts';
+import { documentHref } from '../session/route.ts';
 
 /** Keeps the list by which the guests' page sends a writer to the app. A reader can answer only as a guest. */
 export function listAnswerable(runtime: SpaceRuntime): void {

@@ -112,13 +112,13 @@ function regionsOf(text: Text, whole: string, edits: readonly Edit[]): Region[] 
   return regions;
 }
 
-/** Whether something shows that may be markup. Most deletions leave nothing of the kind, and need no weave. */
+/** Whether something shows that may be markup, such as a tick without its box. Most deletions leave nothing of the kind, and need no weave. */
 function looksDamaged(lines: string): boolean {
   const units = unitsOf(lines.replace(/^\|[ :|-]*$/gm, ''));
   const roles = readRoles(units);
   const shown = units.filter((unit, at) => !roles.has(unit) && roles.get(units[at - 1])?.type !== 'escape');
   return (
-    /[*_~`[\]\\#>]|--|(?:-|\d\.)\s/.test(textOf(shown)) ||
+    /[*_~`[\]\\#>]|--|(?:-|\d\.)\s|^x|x$/m.test(textOf(shown)) ||
     /^ {4}|^[> ]*\d+\. |\]:|[-#>] [-#>\d]|\\\\/m.test(lines)
   );
 }

@@ -93,7 +93,8 @@ test('[MEM22] the other of two is suspected and dies as well, though nobody can 
 
 test('[MEM22] a member that was cut off for a while soon suspects nobody', { tags: 'rest' }, () => {
   for (const cutMs of [9000, 11_000, 13_000]) {
-    const { crowd, nodes } = settled(21);
+    const { crowd, nodes, ledger } = settled(21);
+    for (const node of nodes) ledger.hinders(node, true);
     for (const other of nodes.slice(1)) crowd.cut(at(nodes, 0), other);
     crowd.run(crowd.nowMs + cutMs);
     for (const other of nodes.slice(1)) crowd.mend(at(nodes, 0), other);

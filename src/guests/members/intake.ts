@@ -2,7 +2,7 @@
 import type { DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { SignedAnswer } from '../sealed-answer.ts';
-import { isClosed } from '../view.ts';
+import { isClosed, type View } from '../view.ts';
 import type { LinkMailboxes } from './link-mailboxes.ts';
 import { ballotReconciler, pollTitleRecorder } from './poll.ts';
 import { deleteSuperseded, hasRoom, readGuests, revisionOf, storeAnswer } from './records.ts';
@@ -34,13 +34,23 @@ export function dueFilter(
 
 /** Call it after an intake. */
 export function noteClosing({ document, transact }: Answerable, { id, view }: LinkMailboxes): void {
-  if (view !== undefined && isClosed(view) !== (lastIntakesOf(document).get(id) === true))
-    transact(() => lastIntakesOf(document).set(id, isClosed(view)));
+  if (view === undefined) return;
+  // A reopened poll loses the note before guests see it open. It may be closed again before the next intake.
+  const isLast = isClosed(view) && Array.isArray(document.root.get('closed'));
+  if (isLast !== (lastIntakesOf(document).get(id) === true))
+    transact(() => lastIntakesOf(document).set(id, isLast));
 }
 
-export function storeAnswers(target: Answerable, mailboxes: LinkMailboxes): void {
+/** What guests answer to, without the counts. */
+export const offerOf = (view: View | undefined): string =>
+  view && 'items' in view.content
+    ? JSON.stringify([isClosed(view), view.content.items.map(({ label }) => label)])
+    : '';
+
+/** `view`: what their guests saw. */
+export function storeAnswers(target: Answerable, mailboxes: LinkMailboxes, view: View | undefined): void {
   const { kind, document, documentId, transact, nowMs } = target;
-  const { answers, queue, view } = mailboxes;
+  const { answers, queue } = mailboxes;
   const isDue = dueFilter(target, mailboxes);
   const recordTitles =
     view &&

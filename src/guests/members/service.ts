@@ -23,7 +23,7 @@ import type { Directory } from '../../workspace/model/people.ts';
 import { encodeFragment, keyBytes, viewTokenOf, type Tools } from '../keys.ts';
 import { guestLimits } from '../limits.ts';
 import { HostFailure, signPut, type Host } from '../parts.ts';
-import { endingOf, isClosed, type View } from '../view.ts';
+import { endingOf, type View } from '../view.ts';
 import { sendEnding } from './endings.ts';
 import { LinkMailboxes } from './link-mailboxes.ts';
 import {
@@ -36,7 +36,7 @@ import {
   type GuestLink,
 } from './links.ts';
 import { InboxWatches } from './inbox-watches.ts';
-import { dueFilter, noteClosing, reconcile, storeAnswers, type Answerable } from './intake.ts';
+import { dueFilter, noteClosing, offerOf, reconcile, storeAnswers, type Answerable } from './intake.ts';
 import { withoutInvitations } from './invitations.ts';
 import { PublishingKeys } from './publishing-keys.ts';
 import { markRemoved } from './records.ts';
@@ -337,11 +337,11 @@ export class GuestService implements Service {
       return 'publishing';
     }
     await this.#takeIn(link, mailboxes, signal);
-    const wasOpen = mailboxes.view === undefined || !isClosed(mailboxes.view);
+    const before = mailboxes.view;
     const status = await this.#publish(link, mailboxes, signal);
-    if (!wasOpen || mailboxes.view === undefined || !isClosed(mailboxes.view)) return status;
-    // Guests could answer until just now (GUEST6).
-    await this.#takeIn(link, mailboxes, signal);
+    if (offerOf(before) === offerOf(mailboxes.view)) return status;
+    // Guests could answer the earlier view until just now (GUEST6, GUEST16).
+    await this.#takeIn(link, mailboxes, signal, before);
     return this.#publish(link, mailboxes, signal);
   }
 
@@ -404,7 +404,12 @@ export class GuestService implements Service {
     });
   }
 
-  async #takeIn({ id, documentId }: GuestLink, mailboxes: LinkMailboxes, signal: AbortSignal): Promise<void> {
+  async #takeIn(
+    { id, documentId }: GuestLink,
+    mailboxes: LinkMailboxes,
+    signal: AbortSignal,
+    seen = mailboxes.view,
+  ): Promise<void> {
     const target = this.#answerable(documentId);
     if (target === undefined) return;
     await mailboxes.fetchInbox();
@@ -414,7 +419,7 @@ export class GuestService implements Service {
       await this.#sources.mailbox.catchUp();
       signal.throwIfAborted();
       if (!entryOf(this.#catalogue.document, id).has('secret')) return;
-      storeAnswers(target, mailboxes);
+      storeAnswers(target, mailboxes, seen);
       this.#reconcile(documentId);
     }
     signal.throwIfAborted();

@@ -36,11 +36,13 @@ export function sheetTitleRecorder(
   documentId: DocumentId,
   view: View,
 ): (signed: SignedAnswer) => void {
-  const slots = new Map(readBookings(document, documentId).bookables.map(slot => [itemOf(slot).id, slot]));
+  const { bookables, deleted } = readBookings(document, documentId);
+  const slots = new Map([...bookables, ...deleted].map(slot => [itemOf(slot).id, slot]));
   return signed => {
     for (const request of signed.answer.requests) {
       const slot = slots.get(request.item);
-      const former = slot && formerTitleIn(view, slot);
+      // A deleted slot gets its wish only when it is restored, perhaps under another title.
+      const former = slot && (formerTitleIn(view, slot) ?? deleted.find(one => one === slot)?.title);
       const name = wishNameOf(signed, request);
       if (former !== undefined && !document.map('wishes').has(name))
         recordAgreed(document, slot?.id, name, former);

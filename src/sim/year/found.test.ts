@@ -1,5 +1,6 @@
 /** Years that once broke an invariant, with the settings that they had. */
 import { expect, test } from 'vitest';
+import { planFamilies, runFamilies } from './families.ts';
 import { runPeople } from './people/neighbours.ts';
 import { planPeople } from './people/plan.ts';
 import { planYear, settingsOf } from './plan.ts';
@@ -35,6 +36,14 @@ test.each([
   ['[START3] a newcomer goes on without the founder, although nobody has all of its history', 35_440],
 ])('%s', { tags: 'rest' }, async (_, seed) => {
   expect((await runYear(planYear(String(seed)))).violation).toBeUndefined();
+});
+
+test.each([
+  ['[GUEST6] a poll is reopened, answered, closed and deleted', 40_303],
+  ['[GUEST16] a requested slot is deleted, renamed and restored', 40_317],
+  ['[GUEST16] a request arrives while a new title is being published', 40_527],
+])('%s', { tags: 'rest' }, async (_, seed) => {
+  expect((await runFamilies(planFamilies(String(seed)))).violation).toBeUndefined();
 });
 
 test('a hundred seeds have every combination of packing, compacting and erasing', () => {

@@ -101,6 +101,9 @@ class Phones {
     await eventually(this.#world, 120_000, () => this.#bookings.answered(this.#running));
     this.story.push('every tab thaws');
     for (const tab of this.#tabs) if (tab.isOpen) tab.freezer.thaw();
+    // What a tab saved while all others were frozen, and did not live to send, is read at the next opening (AGREE38).
+    for (const browser of this.#browsers)
+      if (this.#tabs.some(tab => tab.browser === browser && !tab.isOpen)) await this.#open(browser);
     await eventually(this.#world, 120_000, () => {
       this.#checkSafety();
       this.#bookings.answered(this.#running);

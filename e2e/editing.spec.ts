@@ -60,7 +60,7 @@ test('a page is duplicated, linked to, and says which page links to it', async (
   await page.keyboard.press('Enter');
   await ana.type('See [[');
   await page.getByRole('option', { name: 'Plan', exact: true }).click();
-  await expect(editor).toContainText('See [Plan](');
+  await expect(editor.getByRole('link')).toHaveText('Plan');
   await page.keyboard.press('ControlOrMeta+Enter');
   await expect(page.getByRole('navigation', { name: 'Linked from' })).toContainText('Plan (copy)');
   expect(ana.errors).toEqual([]);

@@ -18,11 +18,9 @@ const test = base.extend<{ phone: BrowserContext }>({
   },
 });
 
-/** Returns the function that thaws it. `lastAct` runs in the page as it freezes. */
-async function freeze(page: Page, lastAct = ''): Promise<() => Promise<void>> {
-  await page.evaluate(
-    `document.addEventListener('freeze', () => { ${lastAct}; console.log('frozen') }, { once: true })`,
-  );
+/** Returns the function that thaws it. */
+async function freeze(page: Page): Promise<() => Promise<void>> {
+  await page.evaluate(`document.addEventListener('freeze', () => console.log('frozen'), { once: true })`);
   const frozen = page.waitForEvent('console', message => message.text() === 'frozen');
   const session = await page.context().newCDPSession(page);
   await (await page.context().newPage()).bringToFront();
@@ -57,11 +55,12 @@ test('[AGREE35] [AGREE38] two tabs take the vote from each other, and the frozen
   server,
 }) => {
   const first = await withSheet(phone, server.url);
-  const thaw = await freeze(
-    first.page,
-    `peerloom.session.page.edit([{ from: 0, to: 0, insert: 'Last words' }])`,
-  );
+  // A frozen page still gets broadcasts, but its Worker cannot save. So this edit is certain to be unsaved.
+  await first.page.evaluate(`void (new BroadcastChannel('edit').onmessage = ({ data }) =>
+    peerloom.session.page.edit([{ from: 0, to: 0, insert: data }]))`);
+  const thaw = await freeze(first.page);
   const second = await tab(phone, first.page.url());
+  await second.page.evaluate(`new BroadcastChannel('edit').postMessage('Last words')`);
   await confirms(second, 'Grill');
   await thaw();
   await expect.poll(() => second.writer.text()).toBe('Last words');

@@ -130,7 +130,7 @@ test('an address that is no secure context says why it cannot work and what to d
     const page = await browser.newPage();
     await page.goto(`http://peerloom.test:${String(server.port)}/`);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('This address isn’t secure enough');
-    await expect(page.locator('body')).toContainText('npm start -- --tls CERT KEY');
+    await expect(page.locator('body')).toContainText('npm start -- --lan');
     await expect(page.getByRole('textbox', { name: 'Page' })).toHaveCount(0);
   } finally {
     await browser.close();

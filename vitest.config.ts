@@ -58,6 +58,8 @@ const inNode = {
   // A full run does four times the random runs.
   testTimeout: process.env.PEERLOOM_FULL_RUN === undefined ? 300_000 : 1_200_000,
   hookTimeout: 300_000,
+  // The default is one second, which would make every poll an assertion about wall-clock time.
+  expect: { poll: { timeout: 60_000 } },
   execArgv: [LARGE_NURSERY],
   setupFiles: ['scripts/equal-bytes.mjs', 'scripts/test/job-failures.ts'],
   // Some files wait more than they compute.

@@ -93,7 +93,7 @@ test('a subscriber that always writes is stopped with an error that says so', { 
   const todo = (await opened('ana')).document('todo');
   todo.subscribe(() => todo.counter('c').add());
   todo.counter('c').add();
-  await vi.waitFor(() => expect(String(reported[0])).toMatch(/in response to their own writes/));
+  await expect.poll(() => String(reported[0])).toMatch(/in response to their own writes/);
   expect(todo.counter('c').value).toBe(1001);
 });
 

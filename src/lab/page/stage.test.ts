@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Experiment } from '../../experiment/experiment.ts';
 import type { Recording } from '../../experiment/recording.ts';
 import { recording } from './recording.testing.ts';
@@ -39,7 +39,7 @@ test('time waits for what comes of a step', async () => {
   stage.tick(1000);
   expect(stage.ms).toBe(9000);
   played[0]?.answer({});
-  await vi.waitFor(() => expect(stage.isWaiting).toBe(false));
+  await expect.poll(() => stage.isWaiting).toBe(false);
   stage.tick(1000);
   expect(stage.ms).toBe(9300);
 });
@@ -66,7 +66,7 @@ test('branching drops what was planned, and keeps what came of it to compare wit
   stage.branch();
   expect(stage.experiment.steps.map(({ atMs }) => atMs)).toEqual([8000, 9200]);
   played[0]?.answer({ bookings: [] });
-  await vi.waitFor(() => expect(stage.isWaiting).toBe(false));
+  await expect.poll(() => stage.isWaiting).toBe(false);
   expect(stage.other).toEqual({ fromMs: 9500, timeline: before });
   expect(stage.timeline).not.toBe(before);
 });
@@ -83,7 +83,7 @@ test('what cannot be played is told, and is no part of the experiment', async ()
   const { stage, played } = staged(9000);
   stage.act({ type: 'wipe', device: 0 });
   played[0]?.fail();
-  await vi.waitFor(() => expect(stage.failure).toBe('an assertion'));
+  await expect.poll(() => stage.failure).toBe('an assertion');
   expect(stage.experiment).toBe(recording.experiment);
 });
 
@@ -93,6 +93,6 @@ test('only the answer to the last step counts', async () => {
   stage.act({ type: 'kill', device: 1 });
   played[1]?.answer({ hash: 'second' });
   played[0]?.answer({ hash: 'first' });
-  await vi.waitFor(() => expect(stage.isWaiting).toBe(false));
+  await expect.poll(() => stage.isWaiting).toBe(false);
   expect(stage.timeline.recording.hash).toBe('second');
 });

@@ -206,14 +206,14 @@ class RealPeer implements Device {
   }
 
   /** Review stays open for the click that follows. */
-  async labels(control: Control): Promise<string[]> {
+  async actionIds(control: Control): Promise<string[]> {
     const { conflicts, quoted } = await this.look();
     if (control === 'review' && conflicts.length + quoted.length > 0) {
       await this.#button('Review').click();
       await this.#controls(control).first().waitFor();
     }
     return this.#controls(control).evaluateAll(all =>
-      all.map(one => one.ariaLabel ?? one.textContent.trim()),
+      all.map(one => one.dataset.action ?? one.textContent.trim()),
     );
   }
 

@@ -6,7 +6,7 @@ import { toggleMenu } from './caret-menu.ts';
 import { commentCommand, commentKey } from './comment-marks.ts';
 import { emphasize, isEmphasized, type Emphasis } from './emphasis.ts';
 import { icons } from './icons.ts';
-import { lineStyleOf, setLineStyle, type LineStyle } from './line-styles.ts';
+import { isListStyle, lineStyleOf, setLineStyle, type LineStyle } from './line-styles.ts';
 import { linkAt } from './link-edits.ts';
 import { askForLink } from './link-form.ts';
 import { tab } from './markdown-keys.ts';
@@ -15,6 +15,7 @@ import { revert } from './preview/cell-editor.ts';
 import { caretCell } from './preview/tables.ts';
 import { insertMenu, styleMenu } from './slash-menu.ts';
 import { columnMenu, rowMenu } from './table-menu.ts';
+import { labels, type ActionId } from './words.ts';
 
 const withKey = (name: string, keys: string): string =>
   `${name} (${keyNames(keys)
@@ -22,17 +23,30 @@ const withKey = (name: string, keys: string): string =>
     .join(isApple ? '' : '+')})`;
 
 type Face = TemplateResult | string;
+interface ButtonOptions {
+  readonly isOn?: boolean;
+  readonly keys?: string;
+  readonly name?: string;
+}
+
+const menus = { insert: insertMenu, textStyle: styleMenu, row: rowMenu, column: columnMenu };
 
 /** `isDocked`: it is the toolbar of a touch screen, which has no keys for undo. */
 export function barButtons(view: EditorView, isDocked: boolean): TemplateResult[] {
   const { state } = view;
   const { main } = state.selection;
-  const button = (name: string, face: Face, run: (view: EditorView) => unknown, isOn?: boolean) =>
+  const button = (
+    id: ActionId,
+    face: Face,
+    run: (view: EditorView) => unknown,
+    { isOn, keys, name = labels[id] }: ButtonOptions = {},
+  ) =>
     html`<button
       type="button"
       tabindex="-1"
-      title=${name}
-      aria-label=${name.replace(/ \(.*/, '')}
+      data-action=${id}
+      title=${keys === undefined ? name : withKey(name, keys)}
+      aria-label=${name}
       aria-pressed=${isOn ?? nothing}
       @click=${() => {
         commitComposition(view);
@@ -41,34 +55,36 @@ export function barButtons(view: EditorView, isDocked: boolean): TemplateResult[
     >
       ${face}
     </button>`;
-  const menu = (source: typeof rowMenu, face: Face = `${source.name} ▾`, name = source.name) =>
-    button(withKey(name, 'Alt+F10'), face, () => toggleMenu(view, source));
-  const emphasis = (kind: Emphasis, name: string, keys: string) =>
-    button(withKey(name, keys), icons[kind], emphasize(kind), isEmphasized(state, main, kind));
-  const list = (style: LineStyle, face: Face) => {
+  const menu = (id: keyof typeof menus, face: Face = `${labels[id]} ▾`, name: string = labels[id]) =>
+    button(id, face, () => toggleMenu(view, menus[id]), { keys: 'Alt+F10', name });
+  const emphasis = (kind: Emphasis, keys: string) =>
+    button(kind, icons[kind], emphasize(kind), { keys, isOn: isEmphasized(state, main, kind) });
+  const list = (style: LineStyle) => {
     const isOn = lineStyleOf(state) === style;
-    return button(style, face, () => view.dispatch(setLineStyle(view.state, isOn ? 'Text' : style)), isOn);
+    return button(style, icons[style], () => view.dispatch(setLineStyle(view.state, isOn ? 'text' : style)), {
+      isOn,
+    });
   };
   const isCell = caretCell(state) !== undefined;
-  if (main.empty && !isDocked && !isCell) return [button('Edit link', 'Edit link', askForLink)];
-  const style = isDocked ? 'Aa' : lineStyleOf(state);
+  if (main.empty && !isDocked && !isCell) return [button('editLink', labels.editLink, askForLink)];
+  const style = isDocked ? 'Aa' : labels[lineStyleOf(state)];
   const comment = main.empty ? undefined : state.facet(commentCommand);
   return [
-    isDocked ? button('Undo', icons.undo, () => revert(view, 'historyUndo')) : [],
-    isDocked ? button('Redo', icons.redo, () => revert(view, 'historyRedo')) : [],
-    isDocked && !isCell && main.empty ? menu(insertMenu, icons.insert) : [],
+    isDocked ? button('undo', icons.undo, () => revert(view, 'historyUndo')) : [],
+    isDocked ? button('redo', icons.redo, () => revert(view, 'historyRedo')) : [],
+    isDocked && !isCell && main.empty ? menu('insert', icons.insert) : [],
     isCell
-      ? [menu(rowMenu), menu(columnMenu)]
-      : menu(styleMenu, isDocked ? style : `${style} ▾`, `${styleMenu.name}: ${style}`),
-    isDocked && /list/i.test(lineStyleOf(state))
-      ? [button('Outdent', icons.outdent, tab(false)), button('Indent', icons.indent, tab(true))]
+      ? [menu('row'), menu('column')]
+      : menu('textStyle', isDocked ? style : `${style} ▾`, `${labels.textStyle}: ${style}`),
+    isDocked && isListStyle(lineStyleOf(state))
+      ? [button('outdent', icons.outdent, tab(false)), button('indent', icons.indent, tab(true))]
       : [],
-    emphasis('bold', 'Bold', '$mod+B'),
-    emphasis('italic', 'Italic', '$mod+I'),
-    button('Link', icons.link, askForLink, linkAt(view) !== undefined),
-    comment ? button(withKey('Comment', commentKey), icons.comment, comment) : [],
-    isCell ? [] : list('Checklist', icons.checklist),
+    emphasis('bold', '$mod+B'),
+    emphasis('italic', '$mod+I'),
+    button('link', icons.link, askForLink, { isOn: linkAt(view) !== undefined }),
+    comment ? button('comment', icons.comment, comment, { keys: commentKey }) : [],
+    isCell ? [] : list('checklist'),
     // A phone has room for eight buttons, and scrolls to more. These two are also in the style menu.
-    isCell || isDocked ? [] : [list('List', icons.list), list('Numbered list', icons.numbered)],
+    isCell || isDocked ? [] : [list('list'), list('numbered')],
   ].flat();
 }

@@ -9,8 +9,11 @@ import { EditorView, ViewPlugin, keymap, type Command, type ViewUpdate } from '@
 import { render, type TemplateResult } from 'lit';
 import { cellKeys, focusCaret } from './preview/cell-editor.ts';
 import { caretCell } from './preview/tables.ts';
+import type { ActionId } from './words.ts';
 
 export interface Choice {
+  /** Absent for a person or a document. */
+  readonly id?: ActionId;
   readonly label: string;
   readonly icon?: TemplateResult;
   /** A rule is drawn between neighbours of different groups. */
@@ -153,6 +156,7 @@ const list = ViewPlugin.fromClass(
         const item = document.createElement('li');
         item.id = `caret-menu-${String(index)}`;
         item.role = 'option';
+        if (choice.id !== undefined) item.dataset.action = choice.id;
         item.ariaSelected = String(index === open.chosen);
         if (index > 0 && choice.group !== open.found[index - 1]?.group) item.className = 'cm-group-start';
         if (choice.icon !== undefined) render(choice.icon, item);

@@ -11,25 +11,28 @@ import { wordsFrom } from './block-marks.ts';
 import { letGo } from './preview/touch.ts';
 
 export const lineMarks = {
-  Text: '',
-  Heading: '# ',
-  Subheading: '## ',
-  'Small heading': '### ',
-  Checklist: '- [ ] ',
-  List: '- ',
-  'Numbered list': '1. ',
-  Quote: '> ',
+  text: '',
+  heading: '# ',
+  subheading: '## ',
+  smallHeading: '### ',
+  checklist: '- [ ] ',
+  list: '- ',
+  numbered: '1. ',
+  quote: '> ',
 } as const;
 export type LineStyle = keyof typeof lineMarks;
 
+export const isListStyle = (style: LineStyle): boolean =>
+  style === 'checklist' || style === 'list' || style === 'numbered';
+
 const patterns: readonly (readonly [RegExp, LineStyle])[] = [
-  [/###/, 'Small heading'],
-  [/##/, 'Subheading'],
-  [/#/, 'Heading'],
-  [/\[/, 'Checklist'],
-  [/\d/, 'Numbered list'],
-  [/[-*+]/, 'List'],
-  [/>/, 'Quote'],
+  [/###/, 'smallHeading'],
+  [/##/, 'subheading'],
+  [/#/, 'heading'],
+  [/\[/, 'checklist'],
+  [/\d/, 'numbered'],
+  [/[-*+]/, 'list'],
+  [/>/, 'quote'],
 ];
 
 export function lineStyleOf(
@@ -37,7 +40,7 @@ export function lineStyleOf(
   line = state.doc.lineAt(state.selection.main.from),
 ): LineStyle {
   const marks = state.sliceDoc(line.from, wordsFrom(state, line));
-  return patterns.find(([pattern]) => pattern.test(marks))?.[1] ?? 'Text';
+  return patterns.find(([pattern]) => pattern.test(marks))?.[1] ?? 'text';
 }
 
 function isProse(state: EditorState, { from }: Line): boolean {
@@ -60,7 +63,7 @@ export function setLineStyle(state: EditorState, style: LineStyle): TransactionS
     const was = lineStyleOf(state, line);
     if (was === style || (line.length === 0 && first < last) || !isProse(state, line)) continue;
     // An item keeps its depth in another kind of list.
-    const indent = [was, style].every(one => /list/i.test(one)) ? line.text.search(/\S/) : 0;
+    const indent = [was, style].every(isListStyle) ? line.text.search(/\S/) : 0;
     specs.push({ from: line.from + indent, to: wordsFrom(state, line), insert: lineMarks[style] });
   }
   const changes = state.changes(specs);

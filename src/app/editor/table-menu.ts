@@ -15,22 +15,23 @@ import {
   moveRow,
   type TableEdit,
 } from './table-edits.ts';
+import { labels, type ActionId } from './words.ts';
 
-type Edits = (isMirrored: boolean) => Readonly<Record<string, TableEdit>>;
+type Edits = (isMirrored: boolean) => Readonly<Partial<Record<ActionId, TableEdit>>>;
 
-const rowEdits: Edits = () => ({
-  'Add row above': addRow(0),
-  'Add row below': addRow(1),
-  'Move row up': moveRow(-1),
-  'Move row down': moveRow(1),
-  'Delete row': deleteRow,
+const rowEdits = () => ({
+  addRowAbove: addRow(0),
+  addRowBelow: addRow(1),
+  moveRowUp: moveRow(-1),
+  moveRowDown: moveRow(1),
+  deleteRow,
 });
-const columnEdits: Edits = isMirrored => ({
-  'Add column left': addColumn(isMirrored ? 1 : 0),
-  'Add column right': addColumn(isMirrored ? 0 : 1),
-  'Move column left': moveColumn(isMirrored ? 1 : -1),
-  'Move column right': moveColumn(isMirrored ? -1 : 1),
-  'Delete column': deleteColumn,
+const columnEdits = isMirrored => ({
+  addColumnLeft: addColumn(isMirrored ? 1 : 0),
+  addColumnRight: addColumn(isMirrored ? 0 : 1),
+  moveColumnLeft: moveColumn(isMirrored ? 1 : -1),
+  moveColumnRight: moveColumn(isMirrored ? -1 : 1),
+  deleteColumn,
 });
 
 const menuOf = (name: string, edits: Edits) => ({
@@ -39,15 +40,18 @@ const menuOf = (name: string, edits: Edits) => ({
     const cell = caretCell(state);
     if (cell === undefined || typed !== '') return [];
     const isMirrored = runsRightToLeft(state.sliceDoc(cell.table.from, cell.table.to));
-    return Object.entries({ ...edits(isMirrored), 'Delete table': deleteTable })
+    return (Object.entries({ ...edits(isMirrored), deleteTable }) as [ActionId, TableEdit][])
       .filter(([, edit]) => edit(state, cell) !== undefined)
-      .map(([label, edit]) => ({ label, run: view => editTable(view, edit) }));
+      .map(([id, edit]) => ({ id, label: labels[id], run: view => editTable(view, edit) }));
   },
 });
 
-export const rowMenu = menuOf('Row', rowEdits);
-export const columnMenu = menuOf('Column', columnEdits);
-const wholeMenu = menuOf('Table', isMirrored => ({ ...rowEdits(isMirrored), ...columnEdits(isMirrored) }));
+export const rowMenu = menuOf(labels.row, rowEdits);
+export const columnMenu = menuOf(labels.column, columnEdits);
+const wholeMenu = menuOf(labels.table, isMirrored => ({
+  ...rowEdits(isMirrored),
+  ...columnEdits(isMirrored),
+}));
 
 const open: Command = view => {
   toggleMenu(view, wholeMenu);

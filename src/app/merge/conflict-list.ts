@@ -41,6 +41,7 @@ export function conflictItem(
       <button
         type="button"
         class="link"
+        data-action="keepAll"
         @click=${() => resolve([...new Set(versions.map(({ text }) => text))].filter(Boolean).join(' / '))}
       >
         ${words.keepAll(versions.length)}

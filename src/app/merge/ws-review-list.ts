@@ -168,6 +168,7 @@ export class WsReviewList extends LitElement {
         <button
           type="button"
           class="link"
+          data-action="restore"
           ?hidden=${!canRestore}
           aria-label="${words.restore} ${subject}"
           @click=${() => void this.#restore(entry)}

@@ -29,24 +29,24 @@ export interface Command {
   readonly also?: string;
 }
 
-export const sections = ['Go to', 'New', 'This document', 'This space', 'The app'] as const;
+export const sections = ['go', 'new', 'document', 'space', 'app'] as const;
 export type Section = (typeof sections)[number];
 
 const table = [
-  { id: 'palette', label: 'Commands', section: 'Go to', icon: 'command', keys: '$mod+K' },
+  { id: 'palette', label: 'Commands', section: 'go', icon: 'command', keys: '$mod+K' },
   {
     id: 'search',
     label: 'Search all documents',
-    section: 'Go to',
+    section: 'go',
     icon: 'search',
     keys: '$mod+Shift+F',
     also: 'find',
   },
-  { id: 'files', label: 'Files', section: 'Go to', icon: 'disk', also: 'attachments attach upload copies' },
+  { id: 'files', label: 'Files', section: 'go', icon: 'disk', also: 'attachments attach upload copies' },
   {
     id: 'home',
     label: 'Spaces',
-    section: 'Go to',
+    section: 'go',
     icon: 'home',
     former: 'H',
     also: 'all home start',
@@ -55,7 +55,7 @@ const table = [
   ...documentKinds.map(kind => ({
     id: `new-${kind}` as const,
     label: kinds[kind].command,
-    section: 'New' as const,
+    section: 'new' as const,
     icon: kinds[kind].icon,
     menu: 'new' as const,
     short: kinds[kind].name,
@@ -65,7 +65,7 @@ const table = [
   {
     id: 'import',
     label: 'Documents from files…',
-    section: 'New',
+    section: 'new',
     icon: 'upload',
     menu: 'new',
     short: 'Import…',
@@ -74,7 +74,7 @@ const table = [
   {
     id: 'import-folder',
     label: 'Documents from a folder…',
-    section: 'New',
+    section: 'new',
     icon: 'upload',
 
     also: 'import open obsidian vault',
@@ -83,7 +83,7 @@ const table = [
   {
     id: 'find',
     label: 'Find on this page',
-    section: 'This document',
+    section: 'document',
     icon: 'search',
     keys: '$mod+F',
     also: 'replace search',
@@ -91,7 +91,7 @@ const table = [
   {
     id: 'read',
     label: 'Read or write',
-    section: 'This document',
+    section: 'document',
     icon: 'page',
     keys: '$mod+E',
     also: 'reading view edit',
@@ -99,15 +99,15 @@ const table = [
   {
     id: 'copy-markdown',
     label: 'Copy as Markdown',
-    section: 'This document',
+    section: 'document',
     icon: 'copy',
     also: 'source clipboard',
   },
-  { id: 'rename', label: 'Rename', section: 'This document', icon: 'rename', keys: 'F2', menu: 'document' },
+  { id: 'rename', label: 'Rename', section: 'document', icon: 'rename', keys: 'F2', menu: 'document' },
   {
     id: 'print',
     label: 'Print',
-    section: 'This document',
+    section: 'document',
     icon: 'print',
     keys: '$mod+P',
     menu: 'document',
@@ -116,7 +116,7 @@ const table = [
   {
     id: 'export',
     label: 'Export…',
-    section: 'This document',
+    section: 'document',
     icon: 'download',
     former: 'E',
     menu: 'document',
@@ -125,7 +125,7 @@ const table = [
   {
     id: 'duplicate',
     label: 'Duplicate this document',
-    section: 'This document',
+    section: 'document',
     icon: 'copy',
     menu: 'document',
     short: 'Duplicate',
@@ -134,7 +134,7 @@ const table = [
   {
     id: 'move-up',
     label: 'Move this document up',
-    section: 'This document',
+    section: 'document',
     icon: 'page',
     menu: 'document',
     short: 'Move up',
@@ -143,7 +143,7 @@ const table = [
   {
     id: 'move-down',
     label: 'Move this document down',
-    section: 'This document',
+    section: 'document',
     icon: 'page',
     menu: 'document',
     short: 'Move down',
@@ -152,7 +152,7 @@ const table = [
   {
     id: 'delete',
     label: 'Delete this document',
-    section: 'This document',
+    section: 'document',
     icon: 'close',
     menu: 'document',
     short: 'Delete',
@@ -162,7 +162,7 @@ const table = [
   {
     id: 'share',
     label: 'Share this space',
-    section: 'This space',
+    section: 'space',
     icon: 'share',
     former: 'S',
     also: 'invite link',
@@ -170,7 +170,7 @@ const table = [
   {
     id: 'people',
     label: 'Show or hide people',
-    section: 'This space',
+    section: 'space',
     icon: 'people',
     former: 'P',
     also: 'panel history comments',
@@ -178,7 +178,7 @@ const table = [
   {
     id: 'network-view',
     label: 'Show or hide the network view',
-    section: 'This space',
+    section: 'space',
     icon: 'network',
     former: 'V',
     also: 'mesh map peers',
@@ -186,7 +186,7 @@ const table = [
   {
     id: 'network',
     label: 'Network on or off',
-    section: 'This space',
+    section: 'space',
     icon: 'offline',
     former: 'O',
     also: 'online offline switch cut',
@@ -195,24 +195,24 @@ const table = [
   {
     id: 'settings',
     label: 'Settings',
-    section: 'The app',
+    section: 'app',
     icon: 'settings',
     keys: '$mod+,',
     also: 'profile name colour storage backup about',
   },
-  { id: 'light', label: 'Appearance: Light', section: 'The app', icon: 'settings', also: 'theme look' },
-  { id: 'dark', label: 'Appearance: Dark', section: 'The app', icon: 'settings', also: 'theme look night' },
+  { id: 'light', label: 'Appearance: Light', section: 'app', icon: 'settings', also: 'theme look' },
+  { id: 'dark', label: 'Appearance: Dark', section: 'app', icon: 'settings', also: 'theme look night' },
   {
     id: 'system',
     label: 'Appearance: System',
-    section: 'The app',
+    section: 'app',
     icon: 'settings',
     also: 'theme look light dark',
   },
   {
     id: 'shortcuts',
     label: 'Keyboard shortcuts',
-    section: 'The app',
+    section: 'app',
     icon: 'keyboard',
     keys: '?',
     also: 'help keys guide manual',

@@ -41,6 +41,7 @@ export const words = {
     attached: 'Files',
     unsafe: (count: number): string => `${String(count)} to be copied`,
     spaces: 'Spaces',
+    otherSpaces: 'Your other spaces',
     settings: 'Settings',
     help: 'Help',
     review: 'Review',
@@ -88,11 +89,11 @@ export const words = {
     field: 'Command or document',
     placeholder: 'What would you like to do?',
     documents: 'Documents',
-    create: 'New',
     everywhere: 'In all documents',
     searchFor: (typed: string): string => `Search for “${typed}”`,
     firstOf: (shown: number, all: number): string => `Documents, ${String(shown)} of ${String(all)}`,
   },
 
+  sections: { go: 'Go to', new: 'New', document: 'This document', space: 'This space', app: 'The app' },
   shortcuts: 'Keyboard shortcuts',
 } as const;

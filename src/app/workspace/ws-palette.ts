@@ -70,10 +70,10 @@ export class WsPalette extends LitElement {
           const run = this.actions[id];
           return run === undefined || id === 'palette'
             ? []
-            : [{ section, label, icon: icons[icon], keys, also, run }];
+            : [{ section: words.sections[section], label, icon: icons[icon], keys, also, run }];
         }),
       ...(this.actions['new-page'] === undefined ? [] : templates).map(template => ({
-        section: words.palette.create,
+        section: words.sections.new,
         label: template.label,
         also: `new template ${template.about}`,
         icon: icons[iconOf(template.kind)],

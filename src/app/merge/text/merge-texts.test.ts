@@ -276,7 +276,7 @@ const onceBroken: readonly Case[] = [
   [prose, deleteLine('Paint'), retype('Paint', '150')],
   [prose, deleteLine('Paint'), correct('Paint', 'Pain5')],
   [prose, deleteLine('120'), correct('120', '125')],
-  [prose, retype('Order', '150'), style('Order', 'Numbered list')],
+  [prose, retype('Order', '150'), style('Order', 'numbered')],
   [table, correct('b200', 'b208'), inTable('a200', 'delete row', tables.deleteRow)],
   [table, correct('b200', 'b250'), inTable('b100', 'delete column', tables.deleteColumn)],
   [table, pasted, inTable('a100', 'delete column', tables.deleteColumn)],
@@ -297,8 +297,8 @@ test('the same change by two people is there once, and is no conflict', () => {
     ...[
       tick('Paint'),
       tick('Mend'),
-      style('Order', 'Subheading'),
-      style('Order', 'Quote'),
+      style('Order', 'subheading'),
+      style('Order', 'quote'),
       bold('seven'),
       bold('whole'),
       link('nets', 'one'),
@@ -380,7 +380,7 @@ test('typing on between two rounds of repair is kept', () => {
       inTable('c100', '', tables.addRow(1), 'c700'),
       correct('c700', 'c7001'),
     ],
-    [prose, bold('Order'), style('Order', 'Quote'), correct('euros', 'euros now')],
+    [prose, bold('Order'), style('Order', 'quote'), correct('euros', 'euros now')],
   ]);
   expect(texts[0]).toContain('\n|  |  |  | c7001 |\n');
   expect(texts[1]).toContain('\n> **Order** seven new nets for 120 euros now\n');

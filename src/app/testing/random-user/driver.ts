@@ -81,7 +81,8 @@ export interface Device {
   copy(isCut: boolean): Promise<string>;
   /** Pastes plain text, or else what this device has copied. */
   paste(text?: string, source?: PasteSource): Promise<void>;
-  labels(control: Control): Promise<readonly string[]>;
+  /** Each control's `data-action`. One without is named by its text, which only the story's log uses. */
+  actionIds(control: Control): Promise<readonly string[]>;
   /** A dialog that asks for a file is cancelled. */
   click(control: Control, index: number): Promise<void>;
   /** Submits the link form. `words` go into its text field if that is empty. */

@@ -205,8 +205,8 @@ class InPageDevice implements Device {
       ...(root?.querySelectorAll<HTMLElement>('button:not([hidden])') ?? []),
     ]);
   }
-  async labels(control: Control): Promise<string[]> {
-    return (await this.#controls(control)).map(one => one.ariaLabel ?? one.textContent.trim());
+  async actionIds(control: Control): Promise<string[]> {
+    return (await this.#controls(control)).map(one => one.dataset.action ?? one.textContent.trim());
   }
   async click(control: Control, index: number): Promise<void> {
     (await this.#controls(control))[index]?.click();

@@ -79,12 +79,12 @@ function intentOfKey(key: string, look: Look): Intent {
 }
 
 /** A command that is not named here may delete nothing. */
-function intentOfLabel(label: string, { tables, cell }: Look): Intent {
+function intentOfControl(actionId: string, { tables, cell }: Look): Intent {
   const rows = (cell && tables[cell.table]) ?? [];
-  if (label === 'Delete table') return { deletes: rows.join() };
-  if (label === 'Delete row') return { deletes: rows[cell?.row ?? 0]?.join() ?? '' };
-  if (label === 'Delete column') return { deletes: rows.map(row => row[cell?.column ?? 0]).join() };
-  return { reverts: label === 'Undo' || label === 'Redo' };
+  if (actionId === 'deleteTable') return { deletes: rows.join() };
+  if (actionId === 'deleteRow') return { deletes: rows[cell?.row ?? 0]?.join() ?? '' };
+  if (actionId === 'deleteColumn') return { deletes: rows.map(row => row[cell?.column ?? 0]).join() };
+  return { reverts: actionId === 'undo' || actionId === 'redo' };
 }
 
 export class Person {
@@ -293,16 +293,16 @@ export class Person {
   }
 
   async #click(control: Control, which: number): Promise<void> {
-    const labels = await this.#device.labels(control);
-    const offered = [...labels.entries()].filter(
-      ([, label]) => label !== 'Table' || this.#stage.story.scope !== 'prose',
+    const actionIds = await this.#device.actionIds(control);
+    const offered = [...actionIds.entries()].filter(
+      ([, actionId]) => actionId !== 'table' || this.#stage.story.scope !== 'prose',
     );
-    const [index, label] = pick(offered, which) ?? [];
-    if (index === undefined || label === undefined) return;
-    await this.#do(`clicks ${label}`, intentOfLabel(label, this.#look), () =>
+    const [index, actionId] = pick(offered, which) ?? [];
+    if (index === undefined || actionId === undefined) return;
+    await this.#do(`clicks ${actionId}`, intentOfControl(actionId, this.#look), () =>
       this.#device.click(control, index),
     );
-    if (!/link$/i.test(label)) return;
+    if (actionId !== 'link' && actionId !== 'editLink') return;
     const text = this.#stage.letters.fill('xx');
     await this.#do(
       'submits a link',
@@ -408,9 +408,9 @@ export class Person {
   }
 
   async #review(which: number): Promise<void> {
-    const labels = await this.#device.labels('review');
-    const label = pick(labels, which);
-    if (label === undefined) return;
+    const actionIds = await this.#device.actionIds('review');
+    const actionId = pick(actionIds, which);
+    if (actionId === undefined) return;
     const entriesOf = ({ conflicts, quoted }: Look): string[] => [
       ...conflicts.map(versions => versions.join(' / ')),
       ...quoted,
@@ -418,10 +418,10 @@ export class Person {
     const entries = entriesOf(this.#look);
     const intent = (after: Look): Intent => {
       const closed = entries.filter(entry => !entriesOf(after).includes(entry)).join(' ');
-      return { copies: closed, deletes: /^(?:Restore|Keep both|Keep all)/.test(label) ? '' : closed };
+      return { copies: closed, deletes: actionId === 'restore' || actionId === 'keepAll' ? '' : closed };
     };
-    await this.#do(`clicks "${label}" in Review`, intent, () =>
-      this.#device.click('review', which % labels.length),
+    await this.#do(`clicks "${actionId}" in Review`, intent, () =>
+      this.#device.click('review', which % actionIds.length),
     );
   }
 }

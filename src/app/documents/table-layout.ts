@@ -13,12 +13,16 @@ export interface Layout {
   readonly roles: readonly Role[];
   /** The indexes of rows below the header that are no items: units, totals, the header again. */
   readonly skipped: readonly number[];
+  /** It stays a table, on a page of its own, instead of becoming items. */
+  readonly isPage?: boolean;
 }
 
 export interface TablePreview {
   readonly name: string;
   readonly rows: Rows;
   readonly guess: Layout;
+  /** It will be a new document, and fits on a page. */
+  readonly canBePage?: boolean;
 }
 
 /** A title may take this many rows above the header. */

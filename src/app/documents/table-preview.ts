@@ -106,6 +106,7 @@ export function tablePreview(props: Props): TemplateResult {
     </div>
     <div class="actions">
       <button type="button" class="button quiet" @click=${stop}>Stop</button>
+      ${table.canBePage === true && roles.some(role => role !== 'skip') ? html`<button type="button" class="button" @click=${() => accept({ ...layout, isPage: true }, false)}>Make a page with a table</button>` : nothing}
       ${hasMore ? html`<button type="button" class="button" @click=${() => accept(layout, true)}>Add, and don’t ask again</button>` : nothing}
       <button type="button" class="button primary" @click=${() => accept(layout, false)}>
         Add ${countOf(rows.length - header - 1 - skipped.length, 'row')}

@@ -30,15 +30,19 @@ class WsPastePreview extends LitElement {
   }
 }
 
-/** Resolves to undefined if the person stops. */
+/** Resolves to undefined if the person stops, pastes again, or opens another document. */
 export function previewCells(field: HTMLElement, rows: Rows, guess: Layout): Promise<Layout | undefined> {
+  document.querySelector<WsPastePreview>('ws-paste-preview')?.answered();
   const element = Object.assign(new WsPastePreview(), {
     table: { name: 'Pasted cells', rows, guess },
     layout: guess,
   });
   document.body.append(element);
+  const cancel = (): void => element.answered();
+  addEventListener('hashchange', cancel);
   return new Promise(resolve => {
     element.answered = layout => {
+      removeEventListener('hashchange', cancel);
       element.remove();
       field.focus();
       resolve(layout);

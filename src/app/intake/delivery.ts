@@ -49,6 +49,8 @@ import type {
 import workerUrl from './intake.worker.ts?worker&url';
 import type { FromWorker, ToWorker } from './messages.ts';
 import { pageTitle } from './page-title.ts';
+import { tablePage } from '../documents/table-page.ts';
+import { pageLengthMax } from '../documents/markdown-files.ts';
 
 /** An open document that takes lists. */
 export interface OpenList {
@@ -272,13 +274,14 @@ export class Delivery {
 
   /** Asks the person, unless the table itself says how it is to be read. */
   async #layoutOf(name: string, rows: Rows): Promise<Layout> {
-    const { preview } = this.#options;
+    const { preview, into } = this.#options;
     const guess = guessLayout(rows);
     if (preview === undefined || isEvident(rows, guess)) return guess;
+    const canBePage = into === undefined && tablePage(rows, guess).length <= pageLengthMax;
     this.#list();
     return new Promise((resolve, reject) => {
       this.#settle = { resolve: () => undefined, reject };
-      preview({ name, rows, guess }).then(resolve, reject);
+      preview({ name, rows, guess, canBePage }).then(resolve, reject);
     });
   }
 
@@ -291,6 +294,11 @@ export class Delivery {
     ];
     if (content.kind === 'table') {
       const layout = await this.#layoutOf(title, content.rows);
+      if (layout.isPage === true)
+        return this.#write({
+          ...incoming,
+          content: { kind: 'page', pieces: [tablePage(content.rows, layout)], start: 0 },
+        });
       const list = listOfRows(content, layout);
       const isNamedByText = content.isUnnamed && list.title !== '' && list.title.length <= titleLengthMax;
       const above =

@@ -23,6 +23,7 @@ export interface BroughtFiles {
 declare global {
   interface HTMLElementEventMap {
     'files-brought': CustomEvent<BroughtFiles>;
+    'calendar-dropped': CustomEvent<File>;
   }
 }
 
@@ -81,7 +82,7 @@ export class EntranceController implements ReactiveController {
     const data = event instanceof DragEvent ? event.dataTransfer : event.clipboardData;
     const dropped = data === null ? [] : droppedIn(data);
     if (dropped.length === 0) return;
-    if (this.#attach(event, dropped)) return;
+    if (this.#addDates(event, dropped) || this.#attach(event, dropped)) return;
     if (dropped.every(isPicture)) {
       // Programs put a picture of the copied words beside them.
       if (!(event instanceof DragEvent) || isIn(event, '.cm-content')) return;
@@ -98,6 +99,17 @@ export class EntranceController implements ReactiveController {
     event.stopPropagation();
     this.bring(dropped, isIn(event, listed));
   };
+
+  /** True if it is one calendar file, on a document that takes dates. */
+  #addDates(event: Event, [file, ...others]: readonly Dropped[]): boolean {
+    const target = around(event, 'ws-bookings, ws-poll');
+    const isCalendar = file instanceof File && others.length === 0 && extensionOf(file.name) === 'ics';
+    if (!isCalendar || target === undefined || this.#host.session?.isReader !== false) return false;
+    event.preventDefault();
+    event.stopPropagation();
+    tell(target as HTMLElement, 'calendar-dropped', file);
+    return true;
+  }
 
   /** True if the files are attached to what they were dropped or pasted on. */
   #attach(event: DragEvent | ClipboardEvent, dropped: readonly Dropped[]): boolean {

@@ -12,6 +12,8 @@ import { PlainSession } from '../testing/plain-session.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { documentHref } from '../session/route.ts';
 import { encodedIn } from './encoded.testing.ts';
+import { previewCells } from '../documents/ws-paste-preview.ts';
+import { guessLayout } from '../documents/table-layout.ts';
 
 const root = screenForEach();
 
@@ -138,4 +140,41 @@ test('stopping at the preview adds nothing', async () => {
   await page.getByRole('button', { name: 'Stop' }).click();
   await expect.element(page.getByText('Stopped. 1 document was not added.')).toBeVisible();
   expect(titles(session)).toEqual(['']);
+});
+
+test('a spreadsheet can stay a table, and its cells stay text', async () => {
+  const session = await open();
+  drop(list(), new File(['Date,Home,Away\n3.4.,Ana | Bo,*Stars*\n10.4.,Owls,"Two\nlines"'], 'Fixtures.csv'));
+  await page.getByRole('button', { name: 'Make a page with a table' }).click();
+  await expect
+    .poll(() => [...document.querySelectorAll('ws-page :is(th, td)')].map(cell => cell.textContent))
+    .toEqual(['Date', 'Home', 'Away', '3.4.', 'Ana | Bo', '*Stars*', '10.4.', 'Owls', 'Two lines']);
+  expect(titles(session)).toEqual(['', 'Fixtures']);
+});
+
+test('an unanswered preview ends when the person goes elsewhere', async () => {
+  await open();
+  drop(list(), new File(['Ana,Harbour\nBo,Station'], 'a.csv'));
+  await expect.element(page.getByRole('button', { name: 'Add 2 rows' })).toBeVisible();
+  const rows = [['Ana', 'Harbour']];
+  const [first, second] = [1, 2].map(() => previewCells(document.body, rows, guessLayout(rows)));
+  expect(await first).toBeUndefined();
+  location.hash = '#/settings';
+  expect(await second).toBeUndefined();
+  await expect.element(page.getByRole('group', { name: 'Preview' })).not.toBeInTheDocument();
+});
+
+test.each(['bookings', 'poll'] as const)('a calendar file dropped on %s offers its dates', async kind => {
+  const session = await open();
+  session.catalogue.transact(document =>
+    addDocument(document, newDocumentId(new Uint8Array(16)), kind, 'Hall'),
+  );
+  await page.getByRole('link', { name: 'Hall' }).click();
+  const name = page.getByRole('textbox', { name: /^Name of the (poll|booking)/ });
+  await expect.element(name).toBeVisible();
+  const day = new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10).replaceAll('-', '');
+  const event = `BEGIN:VEVENT\nUID:1\nDTSTART:${day}T100000Z\nSUMMARY:Rehearsal\nEND:VEVENT`;
+  drop(name.element(), new File([`BEGIN:VCALENDAR\nVERSION:2.0\n${event}\nEND:VCALENDAR`], 'choir.ics'));
+  await expect.element(page.getByRole('dialog')).toHaveTextContent('Rehearsal');
+  await userEvent.keyboard('{Escape}');
 });

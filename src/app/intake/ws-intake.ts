@@ -72,11 +72,13 @@ export class WsIntake extends LitElement {
         addEventListener('dragover', this.#dragged);
         addEventListener('drop', this.#dropped, { capture: true });
         addEventListener('keydown', this.#typed);
+        addEventListener('hashchange', this.#navigated);
       },
       hostDisconnected: () => {
         removeEventListener('dragover', this.#dragged);
         removeEventListener('drop', this.#dropped, { capture: true });
         removeEventListener('keydown', this.#typed);
+        removeEventListener('hashchange', this.#navigated);
         this.#delivery?.stop();
       },
     });
@@ -94,6 +96,11 @@ export class WsIntake extends LitElement {
   };
   readonly #typed = ({ key, ctrlKey, metaKey }: KeyboardEvent): void => {
     if (key.length === 1 && !ctrlKey && !metaKey) this.#hasTyped = true;
+  };
+
+  /** An unanswered preview does not follow the person to another document, unless more files wait for it. */
+  readonly #navigated = (): void => {
+    if (this.shown.type === 'preview' && !this.shown.hasMore) this.#delivery?.stop();
   };
 
   /** Takes files in, after those that are still coming in. */
@@ -162,11 +169,12 @@ export class WsIntake extends LitElement {
       outcome.attached === undefined &&
       restored.length === 0 &&
       leftOut.every(({ reason }) => reason === 'hidden');
-    if (isOne && only.added === undefined && !this.#hasTyped) {
+    const isCancelled = end === 'stopped' && became.length + restored.length === 0;
+    if (isOne && end !== 'stopped' && only.added === undefined && !this.#hasTyped) {
       tell(this, 'rail-left');
       location.hash = documentHref(session.spaceId, only.documentId);
     }
-    if (isOne && isWell && only.flaws.length === 0) {
+    if (isCancelled || (isOne && isWell && only.flaws.length === 0)) {
       this.shown = { type: 'nothing' };
       tell(this, 'remark-made', outcomeSentence(outcome));
     } else this.shown = { type: 'done', outcome };
@@ -187,7 +195,7 @@ export class WsIntake extends LitElement {
           : html`<progress aria-label=${said} max=${all} value=${done}></progress>
               <p>${said}</p>`
       }
-      <p class="quiet">${words.goOn}</p>
+      <p class="quiet">${words.meanwhile}</p>
       <div class="actions">
         <button type="button" class="button" @click=${() => this.#delivery?.stop()}>${words.stop}</button>
       </div>`;

@@ -21,7 +21,7 @@ export function addForm(
   const pasted = takesLists('bookings', async (items, { lineOf }) => {
     const lines = items.map(lineOf);
     const isPlain = kind !== 'seats' && items.every(({ places }) => places === undefined);
-    if (isPlain && mayBeDates(lines) && (await askSlots(host, editing, usual, lines)) !== 'text') return;
+    if (isPlain && mayBeDates(lines) && (await askSlots(host, editing, usual, { lines })) !== 'text') return;
     await editing.addAll(() => {
       for (const item of items) {
         const places = item.places ?? usual;
@@ -39,7 +39,7 @@ export function addForm(
     editing.add(document => addBookable(document, { title, kind, places }));
   /** The sentence stays a draft until it has become something. */
   const addSentence = async (sentence: string, places: number): Promise<void> => {
-    const outcome = await askSlots(host, editing, places, [sentence]);
+    const outcome = await askSlots(host, editing, places, { lines: [sentence] });
     if (outcome === 'text') add(sentence, places);
     if (outcome !== undefined) storeDraft(draftId, '');
     host.requestUpdate();

@@ -9,6 +9,7 @@ import { resourcesUsed } from '../../../workspace/model/sheet.ts';
 import { chooseDates } from '../dates/dates.ts';
 import type { Editing } from '../editing.ts';
 import { words } from './words.ts';
+import type { DatesInput } from '../dates/ws-dates.ts';
 
 const usedIn = (session: SpaceSession): number =>
   resourcesUsed(readCatalogue(session.catalogue.document, session.firstPage), session);
@@ -23,16 +24,16 @@ export function addSlots(editing: Editing, dates: readonly Dated[], places: numb
   return editing.addAll(() => slotEdits(fresh, places, isPooled).forEach(edit => values.transact(edit)));
 }
 
-/** Opens the dialog for dates, and adds what is chosen there. `lines`: what was typed or pasted. */
+/** Opens the dialog for dates, and adds what is chosen there. */
 export async function askSlots(
   host: HTMLElement,
   editing: Editing,
   usual: number,
-  lines?: readonly string[],
+  input: DatesInput = {},
 ): Promise<'added' | 'text' | undefined> {
   const used = usedIn(editing.session);
   const answer = await chooseDates(host, {
-    lines,
+    ...input,
     existing: readBookings(editing.values.document, editing.documentId).bookables,
     places: { usual, max: placesMax },
     warning: (count, places) =>

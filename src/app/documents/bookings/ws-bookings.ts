@@ -73,6 +73,14 @@ const acts: Readonly<Record<WishWords['actions'][number], (document: Document, w
 export class WsBookings extends DocumentScreen {
   static override styles = [base, hues, documentStyles, dialogStyles, styles, agendaStyles];
 
+  constructor() {
+    super();
+    this.addEventListener(
+      'calendar-dropped',
+      ({ detail }) => void askSlots(this, this.editing, 1, { calendar: detail }),
+    );
+  }
+
   protected readonly items = items;
   @state() private kind: BookableKind = 'slot';
   #sheet: BookingSheet = { bookables: [], deleted: [], wishes: [] };

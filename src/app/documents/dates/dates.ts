@@ -11,7 +11,7 @@ import { frameWords } from '../../session/frame-words.ts';
 
 const month = '(?:jan|ene|f[eé][bv]|m[aä]r|a[pvb]r|ma[iy]|jui?[nl]|aug|ago|aoû|sep|o[ck]t|nov|d[eéi][cz])';
 const datePattern = new RegExp(
-  String.raw`\p{Nd}(?:/\p{Nd}|\.\d+\.|-\d+-\d)|\d\S* ?(?:of |de )?${month}|\b${month}\S* \d|\btomorrow\b.*\d`,
+  String.raw`\p{Nd}(?:/\p{Nd}|\. ?\d+\.|-\d+-\d)|\d\S* ?(?:of |de )?${month}|\b${month}\S* \d|\btomorrow\b.*\d`,
   'iu',
 );
 

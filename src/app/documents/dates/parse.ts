@@ -27,6 +27,8 @@ export const normalised = (line: string): string =>
     .replace(/[٠-٩۰-۹]/g, digit => String(digit.charCodeAt(0) % 16))
     .replace(/[–—−]/g, '-')
     .replace(/\s+/g, ' ')
+    // "18. 3. 2027", and "18. 3." without a year.
+    .replace(/(?<![\d.:])(\d\d?\.) ?((?:0?[1-9]|1[0-2])\.)(?: ?(?=\d{4}\b)|(?!\d))/g, '$1$2')
     .replace(/(?<=\d ?)([ap])\. ?m\b\.?/gi, '$1m')
     .replace(/(?<=\d) (?:in the (?:afternoon|evening))/gi, 'pm')
     .replace(/(?<=\d) in the morning/gi, 'am')

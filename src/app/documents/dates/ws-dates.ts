@@ -35,9 +35,14 @@ import { keyed } from 'lit/directives/keyed.js';
 import './ws-month.ts';
 import { listOf } from '../../../ui/quantities.ts';
 
-export interface DatesRequest {
-  /** What was typed or pasted, a line each. Absent: the dialog begins with an empty form. */
-  readonly lines?: readonly string[] | undefined;
+/** With neither, the dialog begins with an empty form. */
+export interface DatesInput {
+  /** What was typed or pasted, a line each. */
+  readonly lines?: readonly string[];
+  /** An iCalendar file. */
+  readonly calendar?: File;
+}
+export interface DatesRequest extends DatesInput {
   /** Absent: it does not ask how many places each date has. */
   readonly places?: { readonly usual: number; readonly max: number };
   /** What is there already, and is not added again. */
@@ -120,6 +125,7 @@ class WsDates extends LitElement {
 
   protected override firstUpdated(): void {
     showModal(this.dialog);
+    void this.#readFile(this.request.calendar);
   }
 
   protected override willUpdate(changed: PropertyValues): void {
@@ -188,8 +194,7 @@ class WsDates extends LitElement {
     return { dates, remarks: remarks.filter(Boolean) };
   }
 
-  async #readFile(): Promise<void> {
-    const file = this.fileInput.files?.[0];
+  async #readFile(file: File | undefined): Promise<void> {
     if (file === undefined) return;
     const { readCalendar } = await import('./icalendar.ts');
     const text = file.size > fileBytesMax ? undefined : await file.text();
@@ -402,7 +407,12 @@ class WsDates extends LitElement {
         </div>
         <div class="preview" role="status">${this.#preview(result)}</div>
         ${this.#skipping()}
-        <input type="file" accept=".ics,text/calendar" hidden @change=${() => void this.#readFile()} />
+        <input
+          type="file"
+          accept=".ics,text/calendar"
+          hidden
+          @change=${() => void this.#readFile(this.fileInput.files?.[0])}
+        />
         <div class="choices">
           <button
             type="button"

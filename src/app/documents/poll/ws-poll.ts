@@ -61,6 +61,7 @@ import { storeDraft } from '../../../ui/drafts.ts';
 import { addToReview } from '../../../workspace/model/review.ts';
 import { formerDateOf, moveDate } from './move-date.ts';
 import { withAddresses } from '../../../workspace/export/bare-address.ts';
+import type { DatesInput } from '../dates/ws-dates.ts';
 
 const ruleChangesShown = 3;
 /** More faces would push the count away, so the rest are shown as a number. */
@@ -89,15 +90,20 @@ export class WsPoll extends DocumentScreen {
 
   readonly #takesAnswers = takesLists('poll', async (list, { addItems, lineOf }) => {
     const lines = list.map(lineOf);
-    if (mayBeDates(lines) && (await this.#addDates(lines)) !== 'text') return;
+    if (mayBeDates(lines) && (await this.#addDates({ lines })) !== 'text') return;
     await this.editing.addAll(() => addItems(this.editing.values, 'poll', list));
   });
 
+  constructor() {
+    super();
+    this.addEventListener('calendar-dropped', ({ detail }) => void this.#addDates({ calendar: detail }));
+  }
+
   /** Dates make it a poll with several choices. */
-  async #addDates(lines?: readonly string[]): Promise<'added' | 'text' | undefined> {
+  async #addDates(input: DatesInput = {}): Promise<'added' | 'text' | undefined> {
     const warning = (dates: number) => (dates > datesAdvised ? words.dates.tooMany(datesAdvised) : undefined);
     const answer = await chooseDates(this, {
-      lines,
+      ...input,
       warning,
       hasMonth: true,
       existing: readPoll(this.editing.values.document).answers,
@@ -116,7 +122,7 @@ export class WsPoll extends DocumentScreen {
   }
 
   async #addTyped(title: string): Promise<void> {
-    const outcome = mayBeDates([title]) ? await this.#addDates([title]) : 'text';
+    const outcome = mayBeDates([title]) ? await this.#addDates({ lines: [title] }) : 'text';
     if (outcome === 'text') this.editing.add(values => addAnswer(values, title));
     if (outcome === undefined) storeDraft(`${this.documentId}/new`, title);
     this.requestUpdate();

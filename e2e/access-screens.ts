@@ -1,5 +1,5 @@
 /** Links and removal, through the screens. */
-import { expect, type Browser, type Locator } from '@playwright/test';
+import { expect, type Browser, type Locator, type Page } from '@playwright/test';
 import { lockStateOf } from './locked.ts';
 import { Writer } from './writer.ts';
 
@@ -37,4 +37,10 @@ export async function askToRemove(writer: Writer, name: string): Promise<void> {
   await writer.beside('People');
   await button(writer, `${name}: more`).click();
   await writer.page.getByRole('menuitem', { name: 'Remove…' }).click();
+}
+
+/** Opens a fold of Settings, unless it is open. */
+export async function unfold(page: Page, name: 'Advanced' | 'Storage and more'): Promise<void> {
+  const summary = page.locator('ws-settings summary', { hasText: name });
+  if (!(await summary.evaluate(one => one.closest('details')!.open))) await summary.click();
 }

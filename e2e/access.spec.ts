@@ -133,16 +133,16 @@ test('[LOCK20] the founder is told of an offer, stops confirming once it is acce
   await bo.decides(1);
   for (const writer of [ana.writer, bo.writer]) await knows(writer, 3);
   await askToRemove(bo.writer, 'Ana');
-  await button(bo.writer, 'Go on without Ana’s device…').click();
-  await pressAndFollow(bo.writer, 'Ask the others to go along');
-  await expect(notice(ana.writer)).toContainText('Bo went on without this device');
+  await button(bo.writer, 'Take over this space…').click();
+  await pressAndFollow(bo.writer, 'Ask the others to agree');
+  await expect(notice(ana.writer)).toContainText('Bo continued without this device');
   await ana.book('Monday');
   await expect(ana.wish('Monday')).toHaveText(/^Confirmed/);
   await bo.book('Monday');
   await expect(bo.wish('Monday')).toHaveText(/^Confirmed/);
 
-  await pressAndFollow(cy, 'Go along');
-  await expect(notice(ana.writer)).toContainText('and Cy went along');
+  await pressAndFollow(cy, 'Make Bo the admin');
+  await expect(notice(ana.writer)).toContainText('and Cy agreed');
   // She remembers it when nobody is there to tell her.
   await cy.page.context().close();
   await bo.writer.switchNetwork(false);
@@ -150,13 +150,13 @@ test('[LOCK20] the founder is told of an offer, stops confirming once it is acce
   await expect(ana.deciding).toContainText('it confirms no bookings');
   await ana.book('Friday');
   await expect(ana.wish('Friday')).toHaveText(/^Requested/);
-  await button(ana.writer, 'Go on separately').click();
+  await button(ana.writer, 'Keep a separate space').click();
   await expect(ana.wish('Friday')).toHaveText(/^Confirmed/);
 
   // With a new link she joins them after all, and both owners of Monday are told.
   await bo.writer.switchNetwork(true);
   await ana.page.goto(await linkOf(bo.writer, 'edit'));
-  await pressAndFollow(ana.writer, 'Go along');
+  await pressAndFollow(ana.writer, 'Make Bo the admin');
   await ana.go('Hall');
   for (const { page } of [ana, bo])
     await expect(page.getByRole('region', { name: 'No longer confirmed' })).toContainText(

@@ -148,7 +148,7 @@ test('a file for a device that has missed two locks brings it both', async ({ br
   const lockMs = await lockWithout(ana, []);
   await ana.append('By stick.');
   await ana.kept();
-  expect(await readIn(cy, await saved(ana, /^For Cy/))).toMatch(/changes? added/);
+  expect(await readIn(cy, await saved(ana, /^Save a file for Cy/))).toMatch(/changes? added/);
   expect(await cy.text()).toBe('Notes. By stick.');
   expect((await lockStateOf(cy))?.lock?.wallMs).toBe(lockMs);
 });

@@ -5,6 +5,7 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
+import { unfold } from './access-screens.ts';
 
 /** What a person says who is asked whether the browser shall keep what is here. */
 async function allowKeeping(page: Page, origin: string): Promise<void> {
@@ -35,6 +36,7 @@ test('two full copies, one protected: on both screens, and what an absent one ha
 
   await allowKeeping(ana.page, server.url);
   await ana.page.getByRole('link', { name: 'Settings' }).click();
+  await unfold(ana.page, 'Storage and more');
   await ana.page.getByRole('button', { name: 'Ask the browser to keep it' }).click();
   await ana.openPill();
   await expect(evidence(ana)).toContainText('The browser won’t clear it.');

@@ -7,7 +7,7 @@ import { markedIn, markedInFolder } from '../src/space/erasure/marked.testing.ts
 import { invitationOf } from '../src/space/link.ts';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import { nobleCrypto } from '../src/sync/crypto.ts';
-import { button, come, notice } from './access-screens.ts';
+import { button, come, notice, unfold } from './access-screens.ts';
 import { axeSource, faultsOf } from './axe.ts';
 import { deviceOf, linkOf, lockStateOf, lockWithout, worksUnder } from './locked.ts';
 import { releasedPath } from './released/unpack.ts';
@@ -53,8 +53,9 @@ async function erase(admin: Writer): Promise<void> {
   const { page } = admin;
   const hash = await page.evaluate(() => location.hash);
   await page.evaluate(() => (location.hash = '#/settings'));
+  await unfold(admin.page, 'Advanced');
   await button(admin, 'Erase history…').click();
-  await expect(page.getByRole('dialog')).toContainText(/backups.*removed devices.*mailbox/);
+  await expect(page.getByRole('dialog')).toContainText(/backups.*removed devices.*server/);
   await page.evaluate(axeSource);
   expect(await faultsOf(page, 'Erase history')).toEqual([]);
   await button(admin, 'Erase history').click();
@@ -329,6 +330,7 @@ test('[ERASE22] erasing lists the files that no document links, and takes only t
     session.page.edit([{ from: 0, to: 0, insert: `Choir\n\n[Map.txt](peerloom:file/${id})` }]);
     location.hash = '#/settings';
   });
+  await unfold(ana.page, 'Advanced');
   await button(ana, 'Erase history…').click();
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('These files stay');

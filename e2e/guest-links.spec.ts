@@ -10,7 +10,7 @@ import { decodeFragment } from '../src/guests/keys.ts';
 import { aesGcm } from '../src/space/web/aes-gcm.ts';
 import { requestOf } from '../src/space/web/mailbox-http.ts';
 import { nobleCurves } from '../src/sync/locks/noble-curves.ts';
-import { askToRemove, pressAndFollow, takeLink } from './access-screens.ts';
+import { askToRemove, pressAndFollow, takeLink, unfold } from './access-screens.ts';
 import { axeSource, faultsOf } from './axe.ts';
 import { Booker } from './booking.ts';
 import { releasedPath } from './released/unpack.ts';
@@ -420,6 +420,7 @@ test('a page is published on request, refused by name if too large, and withdraw
   await page.keyboard.press('Escape');
 
   await page.getByRole('link', { name: 'Settings' }).click();
+  await unfold(page, 'Advanced');
   await button(page, 'Erase history…').click();
   await expect(page.getByRole('dialog')).toContainText('This ends the guest link of “Trip”');
   await button(page, 'Erase history').click();

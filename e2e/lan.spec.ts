@@ -67,7 +67,7 @@ async function phoneJoinsAndBooks(ana: Writer, browser: Browser, origin: string)
   await page.keyboard.press('Escape');
   await toSettings(page);
   await press(page, 'Add a device…');
-  await press(page, 'Continue');
+  await press(page, 'Show the link');
   await expect(page.getByRole('textbox', { name: 'Link for the new device' })).toHaveValue(atOrigin);
 }
 

@@ -98,7 +98,7 @@ test('the removed are told, keep their copy, and come back by a new link', async
 
   await askToRemove(ana, 'Eli');
   await pressAndFollow(ana, 'Remove Eli');
-  await expect(notice(ana)).toContainText('No longer in it: Eli.');
+  await expect(notice(ana)).toContainText('You removed Eli.');
   await expect(notice(eli)).toContainText('ask Ana for a new link');
   await ana.append('After.');
   await eli.shows('Before. Eli. ');
@@ -141,12 +141,10 @@ test('in a space that nobody founded, a lock is an offer', { tag: '@slow' }, asy
   }
 
   await askToRemove(ana, 'Eli');
-  await button(ana, 'Go on without Eli’s device…').click();
-  await pressAndFollow(ana, 'Ask the others to go along');
-  await expect(notice(bo)).toContainText(
-    'Ana goes on with these 2 devices. Go along? Ana, you. Without: Eli.',
-  );
-  await pressAndFollow(bo, 'Go along');
+  await button(ana, 'Take over this space…').click();
+  await pressAndFollow(ana, 'Ask the others to agree');
+  await expect(notice(bo)).toContainText('Ana wants to take over as admin and remove Eli.');
+  await pressAndFollow(bo, 'Make Ana the admin');
   await bo.append('After.');
   await ana.shows('Before. Bo. Eli. After.');
   await eli.shows('Before. Bo. Eli. ');

@@ -45,7 +45,7 @@ test('[LOCK37] [LOCK40] a stolen founder’s device leaves two spaces in one ste
   await toSettings(ana.page);
   await press(ana.page, 'Make a recovery code');
   const code = await ana.page.getByRole('status', { name: 'Your recovery code' }).innerText();
-  await expect(ana.page.getByRole('dialog').getByText(/from the mailbox until \d/)).toHaveCount(2);
+  await expect(ana.page.getByRole('dialog').getByText(/from the server until \d/)).toHaveCount(2);
   await reads(ana.page, 'Fingerprint:');
   expect((await ana.page.pdf()).includes('/Font')).toBe(true);
   await ana.page.close();
@@ -73,13 +73,13 @@ test('[LOCK37] [LOCK40] a stolen founder’s device leaves two spaces in one ste
   await reads(page, 'a character is wrong');
   await enterCode(page, code);
   await expect(page.getByRole('dialog').getByRole('link')).toHaveCount(2, { timeout: 40_000 });
-  await press(page, 'Close');
-  await press(page, 'I lost a device…');
+  await reads(page, 'Did you lose your old device?');
+  await press(page, 'Remove my lost device…');
   await page.getByRole('checkbox', { name: /^Your computer/ }).check();
   await reads(page, 'Which device did you lose?');
   await press(page, 'Remove it everywhere');
   await reads(page, 'Bo joined');
-  await press(page, 'Continue');
+  await press(page, 'Keep only these');
   await reads(page, 'Still in until an admin removes it');
 
   await reads(bo.page, 'Ana says that their computer was lost.');
@@ -91,13 +91,13 @@ test('[LOCK37] [LOCK40] a stolen founder’s device leaves two spaces in one ste
     (await bo.status()).peers.filter(({ state }) => state === 'connected'),
     await thief.text(),
   ]).toEqual([[], 'Choir']);
-  await press(bo.page, 'Not me');
-  await reads(bo.page, 'Whoever has the lost device');
+  await press(bo.page, 'Keep Ana’s computer');
+  await reads(bo.page, 'Anyone with the lost device');
   await bo.connectedTo(1);
   await thief.shows('Choir first');
-  await pressAndFollow(bo, 'Go along after all');
+  await pressAndFollow(bo, 'Accept Ana’s change');
   await reads(garden.page, 'can read this space until an admin removes it');
-  await press(garden.page, 'Remove it…');
+  await press(garden.page, 'Remove Ana’s computer…');
   await reads(garden.page, 'Came by the recovery code');
   await pressAndFollow(garden, 'Remove the device');
   await expect(page.getByText('Removed for everyone.')).toHaveCount(2, { timeout: 40_000 });
@@ -146,7 +146,7 @@ test('[LOCK33] [LOCK40] a tablet that hears of a thief’s code first ends up wi
   await toSettings(next);
   await press(next, 'I lost a device…');
   await report(next);
-  await press(next, 'Continue');
+  await press(next, 'Keep only these');
   await expect(next.getByText(/^Removed/)).toBeVisible();
   await closeDialog(next);
   await toSettings(next);
@@ -158,15 +158,16 @@ test('[LOCK33] [LOCK40] a tablet that hears of a thief’s code first ends up wi
   await thief.page.close();
 
   const tablet = await Writer.open(away.context(), url);
-  await pressAndFollow(tablet, 'Go along');
-  await press(tablet.page, 'That wasn’t me');
+  await pressAndFollow(tablet, 'Remove Ana’s computer');
+  await press(tablet.page, 'Report a lost device…');
   await report(tablet.page);
   await tablet.page.getByRole('radio', { name: latest.fingerprint }).check();
   await tablet.page.screenshot({ path: `${outputDir}/check.png` });
-  await press(tablet.page, 'Continue');
-  await expect(tablet.page.getByText(`No longer in it: Ana’s computer ${label}.`)).toBeAttached();
+  await press(tablet.page, 'Keep only these');
+  await expect(tablet.page.getByText(`removed Ana’s computer ${label}.`)).toBeAttached();
   await expect(tablet.page.getByText('Removed for everyone.')).toBeVisible();
   await closeDialog(tablet.page);
+  await tablet.page.getByText('Where this space is kept').click();
   await expect(tablet.page.getByText(latest.fingerprint)).toBeVisible();
   await recover(latest.code);
 });
@@ -180,7 +181,7 @@ test('[LOCK40] a report that a reload interrupts is finished in a second tab', a
   await toSettings(ana.page);
   await press(ana.page, 'Make a recovery code');
   const code = await ana.page.getByRole('status', { name: 'Your recovery code' }).innerText();
-  await expect(ana.page.getByRole('dialog')).toContainText('Needs a mailbox, another device');
+  await expect(ana.page.getByRole('dialog')).toContainText('Needs a copy on the server, another device');
   await closeDialog(ana.page);
   const lost = await enter(await phoneWithCode(browser, server.url, code), 'Choir');
   await lost.append(' sings');
@@ -199,7 +200,7 @@ test('[LOCK40] a report that a reload interrupts is finished in a second tab', a
   await warningOn(second).getByRole('button').click();
   await press(second.page, 'Remove it everywhere');
   await expect(second.page.getByText('Removed for everyone.')).toBeVisible();
-  await expect(notice(ana)).toContainText('No longer in it');
+  await expect(notice(ana)).toContainText('You removed');
   await expect(warningOn(ana)).toBeHidden();
   await expect(notice(await Writer.open(lost.page.context(), server.url))).toContainText(
     'no longer in the space',
@@ -227,11 +228,11 @@ test('[LOCK33] denying a thief’s code says that it has ended the printed one',
   await makeCode(thief.page, ...replaceCode);
   await expect.poll(codesInGarden).toBe(0);
   await page.setViewportSize({ width: 390, height: 800 });
-  await press(page, 'That wasn’t me');
+  await press(page, 'Report a lost device…');
   await page.getByRole('checkbox', { name: /^Your / }).check();
   await press(page, 'Remove it everywhere');
   await page.getByRole('radio', { name: printed.fingerprint }).check();
-  await press(page, 'Continue');
+  await press(page, 'Keep only these');
   await expect(page.getByText('Removed for everyone.')).toBeVisible();
   await page.screenshot({ path: `${outputDir}/ended.png` });
   await expect(page.getByText('Your recovery code was ended here, so replace it.').first()).toBeVisible();
@@ -257,7 +258,7 @@ test('[MAIL22] a device with a fast clock is lost during a new link, and its own
     return isContent ? route.abort() : route.continue();
   });
   await lockWithout(lost, []);
-  await expect(notice(lost)).toContainText('Earlier links still open what was in the mailbox');
+  await expect(notice(lost)).toContainText('Earlier links still open the server’s old copy');
   await context.close();
 
   const page = await phoneWithCode(browser, url, code);
@@ -267,9 +268,9 @@ test('[MAIL22] a device with a fast clock is lost during a new link, and its own
   await page.screenshot({ path: `${outputDir}/copy.png` });
   await page.close();
   const ana = await Writer.open(page.context(), page.url());
-  await press(ana.page, 'Go on from this copy…');
+  await press(ana.page, 'Take over this space…');
   await expect(ana.page.getByRole('dialog')).toContainText('Access has changed since this copy was made');
-  await pressAndFollow(ana, 'Ask the others to go along');
+  await pressAndFollow(ana, 'Ask the others to agree');
   await ana.append(' sings');
   await button(ana, 'Share').click();
   const bo = await come(browser, await takeLink(ana), 'Bo');

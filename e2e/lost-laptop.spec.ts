@@ -17,10 +17,10 @@ async function sayTheSame(phone: Booker, laptop: Booker): Promise<void> {
   await people(phone)
     .getByRole('button', { name: `${laptop.name}: more` })
     .click();
-  await phone.page.getByRole('menuitem', { name: 'This is me too…' }).click();
-  await phone.page.getByRole('button', { name: 'Yes, it’s mine' }).click();
-  await laptop.page.getByRole('button', { name: 'Yes, that’s me' }).click();
-  await expect(phone.page.getByText('Yes. Both devices are yours.')).toBeVisible();
+  await phone.page.getByRole('menuitem', { name: 'This is my other device…' }).click();
+  await phone.page.getByRole('button', { name: 'Add it to my devices' }).click();
+  await laptop.page.getByRole('button', { name: 'Add it to my devices' }).click();
+  await expect(phone.page.getByText('Both devices are yours now.')).toBeVisible();
   await phone.page.getByRole('button', { name: 'Close', exact: true }).last().click();
 }
 const people = ({ page }: Booker) => page.getByRole('region', { name: 'People' });
@@ -112,12 +112,12 @@ test('a question that is asked before the device has joined the group arrives al
   await context.route('**/assets/agreement-*.js', route => void held.push(route));
   const phone = await Writer.open(context, await laptop.shareLink(), 'Phone');
   await phone.page.getByRole('button', { name: 'Laptop: more' }).click();
-  await phone.page.getByRole('menuitem', { name: 'This is me too…' }).click();
-  await phone.page.getByRole('button', { name: 'Yes, it’s mine' }).click();
+  await phone.page.getByRole('menuitem', { name: 'This is my other device…' }).click();
+  await phone.page.getByRole('button', { name: 'Add it to my devices' }).click();
   await expect.poll(() => held.length).toBe(1);
   await held[0]?.continue();
-  await laptop.page.getByRole('button', { name: 'Yes, that’s me' }).click();
-  await expect(phone.page.getByText('Yes. Both devices are yours.')).toBeVisible();
+  await laptop.page.getByRole('button', { name: 'Add it to my devices' }).click();
+  await expect(phone.page.getByText('Both devices are yours now.')).toBeVisible();
 });
 
 test('where there is no other device the founder frees it, and that stays to be read @slow', async ({

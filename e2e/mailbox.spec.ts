@@ -33,8 +33,8 @@ const rail = ({ page }: Writer) => page.getByRole('navigation', { name: 'Documen
 async function shareWithMailbox(writer: Writer): Promise<string> {
   const { page } = writer;
   await page.getByRole('button', { name: 'Share' }).click();
-  await expect(delivery(writer)).toContainText('Keep this space available while you’re away?');
-  await page.getByRole('switch', { name: 'Use a mailbox' }).click();
+  await expect(delivery(writer).getByRole('switch')).toBeChecked();
+  await button(writer, 'Copy').click();
   await expect(delivery(writer)).toContainText('You can close this device');
   const link = await page.getByRole('textbox', { name: 'Invitation link' }).inputValue();
   await page.keyboard.press('Escape');
@@ -52,7 +52,7 @@ async function leave(writer: Writer): Promise<void> {
       return isNamed && (await session?.mailbox?.sync())?.isCurrent;
     });
   await expect.poll(isSent).toBe(true);
-  await expect(writer.pill).toContainText('and in the mailbox');
+  await expect(writer.pill).toContainText('and on the server');
   expect(writer.errors).toEqual([]);
   await writer.page.close();
 }
@@ -102,7 +102,7 @@ test('with no two browsers open at once, a guest reads, votes and books, and lat
   );
   let bo = await visit(bos, link, 'Bo');
   await bo.writer.shows('Summer party');
-  await expect(bo.page.getByRole('region', { name: 'Joining' })).toContainText('Opened the space’s mailbox');
+  await expect(bo.page.getByRole('region', { name: 'Joining' })).toContainText('Opened the server’s copy');
   await bo.writer.append(', and I bring cake');
   await bo.go('Which day?');
   await bo.page.locator('ws-poll .ballot').filter({ hasText: 'Saturday' }).click();
@@ -114,7 +114,7 @@ test('with no two browsers open at once, a guest reads, votes and books, and lat
   await bo.book('Boat');
   await expect(bo.wish('Boat')).toHaveText(/^Requested\. Waiting for/);
   await bo.page.getByText('How bookings work').click();
-  await expect(bo.page.getByText('Requests and answers wait in the mailbox')).toBeVisible();
+  await expect(bo.page.getByText('Requests and answers wait on the server')).toBeVisible();
   await leave(bo.writer);
 
   ana = await visit(anas);
@@ -125,7 +125,7 @@ test('with no two browsers open at once, a guest reads, votes and books, and lat
   await expect(ana.page.getByRole('button', { name: 'Saturday, 1 vote: Bo' })).toBeVisible();
   expect(await ana.writer.text()).toBe('Summer party, and I bring cake');
   // Nobody asks for this upload.
-  await expect(ana.writer.pill).toContainText('on 1 of 2 devices, and in the mailbox');
+  await expect(ana.writer.pill).toContainText('on 1 of 2 devices, and on the server');
   await leave(ana.writer);
 
   bo = await visit(bos);
@@ -151,7 +151,7 @@ test('without a mailbox, Share says that somebody must be online, and who has a 
   await expect(delivery(ana)).toContainText('Nobody else has a copy yet.');
   await come(browser, await ana.page.getByRole('textbox', { name: 'Invitation link' }).inputValue(), 'Bo');
   await expect(delivery(ana)).toContainText('Bo has a copy.');
-  await expect(ana.page.getByRole('switch', { name: 'Use a mailbox' })).toBeHidden();
+  await expect(ana.page.getByRole('switch', { name: 'Keep an encrypted copy on the server' })).toBeHidden();
 });
 
 test('reading links, the kept link and a removal all work through the mailbox @slow', async ({
@@ -227,7 +227,7 @@ test('another space of the device gets its news and sends its changes, also acro
   await leave(ana);
   let bo = await come(browser, link, 'Bo');
   await bo.shows('One. ');
-  await expect(bo.pill).toContainText('and in the mailbox');
+  await expect(bo.pill).toContainText('and on the server');
   await bo.switchNetwork(false);
   await bo.append('Offline. ');
   await bo.kept();
@@ -278,18 +278,18 @@ test('a second tab, a reload, a host that is away or loses everything, and a ful
   // The upload is cut off by the reload.
   await ana.page.route('**/mailbox', () => undefined);
   await ana.append('Three. ');
-  await expect(ana.pill).toContainText('not yet in the mailbox');
+  await expect(ana.pill).toContainText('not yet on the server');
   await ana.kept();
   await ana.page.reload();
   await ana.page.unrouteAll({ behavior: 'ignoreErrors' });
   await ana.page.reload();
   await ana.ready();
-  await expect(ana.pill).toContainText('and in the mailbox');
+  await expect(ana.pill).toContainText('and on the server');
 
   await server.stop();
   await rm(folder, { recursive: true });
   await ana.append('Four.');
-  await expect(ana.pill).toContainText('the mailbox doesn’t answer');
+  await expect(ana.pill).toContainText('the server doesn’t answer');
   await server.start();
   await leave(ana);
   const bo = await come(browser, link, 'Bo');
@@ -299,9 +299,9 @@ test('a second tab, a reload, a host that is away or loses everything, and a ful
     const insert = Array.from({ length: 120_000 }, () => Math.random().toString(36).slice(2)).join(' ');
     globalThis.peerloom?.session.page.edit([{ from: 0, to: 0, insert }]);
   });
-  await expect(bo.pill).toContainText('the mailbox is full');
+  await expect(bo.pill).toContainText('no room on the server');
   await button(bo, 'Share').click();
-  await expect(delivery(bo)).toContainText('This space’s mailbox is full.');
+  await expect(delivery(bo)).toContainText('This space has used up its room on the server.');
   await expect(delivery(bo)).not.toContainText('You can close');
 });
 
@@ -346,12 +346,12 @@ test('the first Share asks about the mailbox: closing it means yes, and no is re
   for (const declines of [false, true]) {
     const ana = await come(browser, url, 'Ana');
     await button(ana, 'Share').click();
-    await expect(delivery(ana)).toContainText('Keep this space available while you’re away?');
-    if (declines) await button(ana, 'No').click();
+    await expect(delivery(ana).getByRole('switch')).toBeChecked();
+    if (declines) await delivery(ana).getByRole('switch').click();
     await takeLink(ana);
     await button(ana, 'Share').click();
     await expect(delivery(ana)).toContainText(declines ? 'only while you or another' : 'You can close');
-    await expect(delivery(ana)).not.toContainText('Keep this space available');
+    await expect(delivery(ana).getByRole('switch')).toBeChecked({ checked: !declines });
   }
 });
 
@@ -489,7 +489,7 @@ test('a tab of 5d9ce444 works beside a mailbox, and a newer tab carries its chan
     await old.go('Hall');
     await expect(old.bookable('Boat').locator('.owner')).toHaveText(/Ana\s*$/);
     await expect.poll(() => ana.writer.text()).toBe('New. Old.');
-    await expect(ana.writer.pill).toContainText('on 2 of 2 devices, and in the mailbox');
+    await expect(ana.writer.pill).toContainText('on 2 of 2 devices, and on the server');
     expect(old.writer.errors).toEqual([]);
     await context.close();
     await leave(ana.writer);

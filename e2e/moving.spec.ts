@@ -83,13 +83,13 @@ test(
     await expect(before.wish('Boat')).toContainText('Confirmed');
     await toSettings(before.page);
     await press(before.page, 'Add a device…');
-    await press(before.page, 'Continue');
+    await press(before.page, 'Show the link');
     const link = await before.page.getByRole('textbox', { name: 'Link for the new device' }).inputValue();
     const { page } = await Writer.open(before.page.context(), front.direct);
     await page.evaluate(() => (location.hash = '#/home'));
     await page.getByRole('textbox', { name: 'Paste an invitation' }).fill(link);
     await press(page, 'Join');
-    for (const one of [page, before.page]) await press(one, 'Yes, both are mine');
+    for (const one of [page, before.page]) await press(one, 'Connect my two devices');
     await expect(before.page.getByText('The device is added.')).toBeVisible();
     const after = new Booker(await enter(page, 'Club'), 'Ana');
     await after.decides(1);
@@ -99,7 +99,7 @@ test(
       .last()
       .click();
     await after.page.getByRole('menuitem', { name: 'Remove…' }).click();
-    await pressAndFollow(after.writer, 'Ask the others to go along');
+    await pressAndFollow(after.writer, 'Ask the others to agree');
     front.redirect = path => front.direct + path;
     await before.page.close();
     await after.page.keyboard.press('Escape');
@@ -117,7 +117,7 @@ test(
       `Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' })`,
     );
     const { page } = await Writer.open(context, server.url);
-    await press(page, 'Show me how');
+    await press(page, 'Open Settings');
     await page.reload();
     await expect(page.getByText('choose Add a device here')).toBeVisible();
     await expect(page.getByText('without a visit')).toBeHidden();

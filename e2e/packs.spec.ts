@@ -5,6 +5,7 @@ import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
+import { unfold } from './access-screens.ts';
 
 const distDir = releasedPath('c81ba9bf', 'app');
 const text = 'word '.repeat(230);
@@ -116,6 +117,7 @@ test('a founder compacts in Settings, and guests get a long history without anyb
   const typed = await fill(ana.page, keys, 1, false);
   const link = await ana.page.evaluate<string>('peerloom.session.shareLink()');
   await ana.page.evaluate("location.hash = '#/settings'");
+  await unfold(ana.page, 'Storage and more');
   await ana.page.getByRole('button', { name: 'Compact this space' }).click();
   await expect(ana.page.getByText('Compacted. The other devices follow')).toBeVisible();
 
@@ -151,7 +153,7 @@ test('a founder compacts in Settings, and guests get a long history without anyb
   const cy = await Writer.open(await browser.newContext(), link);
   await cy.shows(typed);
   await cy.append('end');
-  await expect(cy.pill).toContainText('and in the mailbox');
+  await expect(cy.pill).toContainText('and on the server');
   expect(await cy.text()).toBe(`${typed}end`);
   await holdsOnlyTheEnd(cy);
   expect([ana, second, bo, cy].flatMap(({ errors }) => errors)).toEqual([]);

@@ -31,7 +31,7 @@ test('[LOCK25] the founder makes an admin, who removes somebody', async ({ brows
   await expect(person(eli, 'Bo')).toContainText('Admin');
   await expect(notice(bo)).toContainText('You’re now an admin');
   await removes(bo, eli, 'Eli');
-  await expect(notice(ana)).toContainText('Bo changed who has access');
+  await expect(notice(ana)).toContainText('Bo removed Eli');
 });
 
 test('[LOCK29] one link adds a phone, with two spaces, the name and the right to remove', async ({
@@ -46,13 +46,13 @@ test('[LOCK29] one link adds a phone, with two spaces, the name and the right to
   await Promise.all([first, bo, eli].map(({ page }) => page.close()));
   await toSettings(ana.page);
   await press(ana.page, 'Add a device…');
-  await press(ana.page, 'Continue');
+  await press(ana.page, 'Show the link');
   const page = await newPhone(browser);
   const added = await ana.page.getByRole('textbox', { name: 'Link for the new device' }).inputValue();
   await page.goto(added);
   const question = await page.getByRole('heading', { name: /Do both devices show \d{3} \d{3}/ }).innerText();
   await expect(ana.page.getByRole('heading', { name: question })).toBeVisible();
-  for (const one of [page, ana.page]) await press(one, 'Yes, both are mine');
+  for (const one of [page, ana.page]) await press(one, 'Connect my two devices');
   await expect(page.getByRole('dialog').getByRole('link')).toHaveCount(2);
   await expect(ana.page.getByText('The device is added.')).toBeVisible();
   await press(ana.page, 'Close');
@@ -93,7 +93,7 @@ test('[LOCK31] five locks after printing a code, a founder recovers, also a late
   const later = await Writer.open(ana.page.context(), garden);
   for (const { page } of [ana, later]) await toSettings(page);
   for (const { page } of [ana, later])
-    await expect(page.getByText('Brings it back from the mailbox')).toBeVisible();
+    await expect(page.getByText('Brings it back from the server')).toBeVisible();
   await Promise.all([ana, bo].map(({ page }) => page.context().close()));
 
   const page = await phoneWithCode(browser, url, code);
@@ -111,7 +111,7 @@ test('a recovery code is offered once, when a space has something to lose', asyn
   await ana.loaded();
   await ana.append('Minutes. '.repeat(100));
   await context.clock.fastForward(61_000);
-  await offer.getByRole('button', { name: 'Show me' }).click();
+  await offer.getByRole('button', { name: 'Set up recovery' }).click();
   await expect(ana.page.getByText('You would lose this space.')).toBeVisible();
   await ana.page.reload();
   await expect(ana.page.getByText('You would lose this space.')).toBeVisible();
@@ -142,7 +142,7 @@ async function backUp(browser: Browser, url: string) {
     await page.goto(`${url}#/settings/add/`);
     await page.getByRole('textbox', { name: 'Recovery code or link' }).fill(code);
     await page.getByLabel('Backup file').setInputFiles(path);
-    await press(page, 'Continue');
+    await press(page, 'Find my spaces');
     return enter(page, 'Choir');
   };
   return { ana, eli, recover };
@@ -192,11 +192,11 @@ test('[LOCK34] a new code outlives a lock by an open tab of version 1.0', async 
   await toSettings(ana.page);
   await press(ana.page, 'Make a recovery code');
   const code = await ana.page.getByRole('status', { name: 'Your recovery code' }).innerText();
-  await expect(ana.page.getByRole('dialog').getByText(/from the mailbox until \d/)).toBeVisible();
+  await expect(ana.page.getByRole('dialog').getByText(/from the server until \d/)).toBeVisible();
   await closeDialog(ana.page);
   await lockWithout(old, []);
   await expect(notice(ana)).toContainText('Bo changed who has access');
-  await expect(ana.page.getByText('Brings it back from the mailbox')).toBeVisible();
+  await expect(ana.page.getByText('Brings it back from the server')).toBeVisible();
   await ana.page.context().close();
 
   const page = await phoneWithCode(browser, url, code);

@@ -16,7 +16,7 @@ export const switchMailboxOn = ({ page }: Writer) =>
 
 export async function enterCode(page: Page, code: string): Promise<void> {
   await page.getByRole('textbox', { name: 'Recovery code or link' }).fill(code);
-  await press(page, 'Continue');
+  await press(page, 'Find my spaces');
 }
 export async function phoneWithCode(browser: Browser, url: string, code: string): Promise<Page> {
   const page = await newPhone(browser);
@@ -28,7 +28,7 @@ export async function makeCode(page: Page, ...buttons: string[]) {
   for (const name of buttons) await press(page, name);
   const code = await page.getByRole('status', { name: 'Your recovery code' }).innerText();
   const line = await page.getByRole('dialog').getByText('Fingerprint:').innerText();
-  await expect(page.getByRole('dialog').getByText(/from the mailbox until \d/)).toBeVisible();
+  await expect(page.getByRole('dialog').getByText(/from the server until \d/)).toBeVisible();
   await closeDialog(page);
   return { code, fingerprint: /Fingerprint: ([^.]+)/.exec(line)![1]! };
 }

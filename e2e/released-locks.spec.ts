@@ -252,7 +252,7 @@ for (const source of ['mailboxes', 'sealed file'])
       .fill(releasedText('c55d35de', 'recovery-code.txt').trim());
     if (source === 'sealed file')
       await page.getByLabel('Backup file').setInputFiles(releasedPath('c55d35de', 'space.peerloom'));
-    await page.getByRole('button', { name: 'Continue', exact: true }).click();
+    await page.getByRole('button', { name: 'Find my spaces', exact: true }).click();
     await page.getByRole('dialog').getByRole('link').click();
     await showsDocuments(writer, expected, 'recovered');
     if (source === 'mailboxes') await downloadsFile(page, expected);

@@ -122,10 +122,10 @@ test('a backup that does not know the link goes on by a new link @slow', async (
 
   const fresh = await device(browser, server.url, 'Anna');
   await restore(fresh, [backup], laterLink);
-  await button(fresh.page, 'Go on from the backup…').click();
+  await button(fresh.page, 'Take over this space…').click();
   const dialog = fresh.page.getByRole('dialog');
   await expect(dialog).toContainText('Bo');
-  await dialog.getByRole('button', { name: 'Ask the others to go along' }).click();
+  await dialog.getByRole('button', { name: 'Ask the others to agree' }).click();
   await expect.poll(() => roleOf(fresh)).toBe('writer');
   await writeTogether(browser, fresh, 'Cleo');
   expect(fresh.errors).toEqual([]);

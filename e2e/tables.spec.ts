@@ -6,6 +6,7 @@ import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
 import { Writer, allEqual } from './writer.ts';
+import { unfold } from './access-screens.ts';
 
 const costs =
   '# Costs\n\n| Item | Cost | Who |\n| --- | --- | --- |\n| Nets | 120 | Ana |\n| Rope | 15 | Bo |\n| Paint | 40 | Cy |\n\nEnd';
@@ -70,9 +71,10 @@ test('moves, deleted rows and competing values outlast reloads, and erasing asks
 
   const { hash } = new URL(ana.page.url());
   await ana.page.evaluate(() => (location.hash = '#/settings'));
+  await unfold(ana.page, 'Advanced');
   await button(ana, 'Erase history…').click();
   await expect(ana.page.getByRole('dialog')).toContainText(/1[58]0 \/ 1[58]0/);
-  await button(ana, 'Continue anyway').click();
+  await button(ana, 'Discard the other versions').click();
   await button(ana, 'Erase history').click();
   await expect(ana.page.getByText('You erased the history').first()).toBeVisible({ timeout: 60_000 });
   await ana.page.evaluate(to => (location.hash = to), hash);

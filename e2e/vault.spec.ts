@@ -141,7 +141,7 @@ test('a lost laptop comes back from a vault that was killed in between @core', a
   await press(seen, 'Fetch from it');
   await expect(seen.locator('.said')).toContainText('You already have everything in the vault.');
   await press(seen, 'Stop using it');
-  await press(seen, 'Yes, stop');
+  await press(seen, 'Stop for everyone');
   await expect(seen.getByRole('button', { name: 'Set up a vault' })).toBeFocused();
   expect(writer.errors).toEqual([]);
 
@@ -367,7 +367,7 @@ test(
     await startVault((await bothLinks(ana, vault)).keepLink).says('It keeps 1 file');
     await expect(vault).toContainText('This device adds what’s new every ten minutes');
     await press(vault, 'Stop using it');
-    await press(vault, 'Yes, stop');
+    await press(vault, 'Stop for everyone');
     await expect(readers).toContainText('Only those who can edit can set one up.');
     await expect(readers.getByRole('button')).toHaveCount(0);
   },

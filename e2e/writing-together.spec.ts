@@ -77,7 +77,7 @@ test('two who have drawn the same colour are told apart @slow', async ({ browser
   const ana = await open(server.url);
   expect(await colourOf(ana)).toBe(5);
   const bo = await open(await ana.shareLink());
-  await expect(ana.page.locator('ws-people')).toContainText('Guest 104');
+  await expect(ana.page.locator('ws-people')).toContainText('Member 104');
   await expect.poll(async () => (await colourOf(ana)) !== (await colourOf(bo))).toBe(true);
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });

@@ -18,6 +18,7 @@ import { htmlOfExport } from '../../src/app/testing/random-user/exported.ts';
 import type * as Probe from '../../src/app/testing/random-user/probe.ts';
 import { Writer, allEqual } from '../writer.ts';
 import { installTurns } from './turns.ts';
+import { unfold } from '../access-screens.ts';
 
 declare global {
   var probe: typeof Probe;
@@ -182,6 +183,7 @@ class RealPeer implements Device {
 
   async erase(): Promise<void> {
     await this.#page.getByRole('link', { name: 'Settings' }).click();
+    await unfold(this.#page, 'Advanced');
     await this.#button('Erase history…').click();
     await this.#button('Erase history').click();
     await this.#page.getByText('You erased the history').first().waitFor({ timeout: 120_000 });

@@ -180,7 +180,7 @@ test('for the groups’ guide: Share, a table, a poll, and its guest link on a p
     ].join('\n'),
   );
   await button(page, 'Share').click();
-  await expect(button(page, 'Yes')).toBeVisible();
+  await expect(page.getByRole('switch')).toBeChecked();
   await expect(page.getByText('Manage links')).toBeVisible();
   await picture(ana, 'share');
   await page.keyboard.press('Escape');

@@ -1,9 +1,9 @@
 /** What people are called. */
 
-/** What is shown for a person who has not said a name. */
+/** What is shown for a person who has not said a name. Up to 1.1, such a member was stored as "Guest 477". */
 export function nameOf(name: string): string {
   const trimmed = name.trim();
-  return trimmed === '' ? 'Someone' : trimmed;
+  return trimmed === '' ? 'Someone' : trimmed.replace(/^Guest(?= \d{3}$)/, 'Member');
 }
 
 /** The first letter of two words and `more` of the second, or the first letters of one word. */

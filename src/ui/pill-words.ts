@@ -46,12 +46,17 @@ export function pillWords(status: SyncStatus, joining = false, { isReader, lock 
   if (lock?.leftBehind !== undefined && pill.type !== 'not-kept') {
     const { name, acceptedBy } = lock.leftBehind;
     if (acceptedBy !== undefined)
-      return { icon: 'alone', tone: 'waiting', word: 'The others went on', detail: 'needs a new link' };
+      return {
+        icon: 'alone',
+        tone: 'waiting',
+        word: 'The others left this copy',
+        detail: 'needs a new link',
+      };
     if (pill.type === 'alone')
       return {
         icon: 'alone',
         tone: 'waiting',
-        word: `${nameOf(name)} went on without this device`,
+        word: `${nameOf(name)} continued without this device`,
         detail: '',
       };
   }

@@ -37,8 +37,7 @@ export const words = {
     two: 'Quorum: a safe file survives the loss of any one device. Until then, closing the tab asks first.',
     all: 'Synchronous: the safest, but you may wait for devices that are away. Until then, closing the tab asks first.',
   },
-  notInBackups:
-    'Backups and vaults don’t hold files. An always-on copy keeps them all, and Export includes them.',
+  notInBackups: 'Backups don’t hold files, but Export includes them.',
 
   download: 'Download',
   show: { image: 'Show', audio: 'Play', video: 'Play' },

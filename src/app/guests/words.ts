@@ -11,7 +11,7 @@ export function statusWords(status: LinkStatus | LinkRefusal, document: ListedDo
   const known: Partial<Record<typeof status, string>> = {
     published: 'Guests see the latest version.',
     publishing: 'Updating what guests see…',
-    'mailbox-off': 'Guests see no updates while the mailbox is off. Switch it on in Share.',
+    'mailbox-off': 'Guests see no updates while the server’s copy is off. Switch it on in Share.',
     'no-key':
       'Answers arrive here. This device can update what guests see once the link’s maker has been online. If that device is lost, make a new link.',
     newer: 'A newer version of Peerloom serves this link. Reload to update.',
@@ -20,7 +20,7 @@ export function statusWords(status: LinkStatus | LinkRefusal, document: ListedDo
     kind: `${title} can’t be shown to guests.`,
     'too-many': `A space can have ${String(guestLimits.links)} guest links. End one first.`,
     'not-offered':
-      'Guest links need mailboxes, and this server offers none. Its host can start it with --mailboxes.',
+      'Guest links need a copy on the server, and this server keeps none. The person who runs it can start it with --mailboxes.',
     'not-writer': 'This device can’t change the space at the moment. Try again shortly.',
   };
   return (
@@ -35,7 +35,8 @@ export const words = {
   showNames: 'Show everyone’s names to guests',
   earlierNames: 'That includes the guests who have answered already.',
   names: (areShown: boolean): string => (areShown ? 'Names are shown.' : 'Names are hidden.'),
-  mailbox: 'This switches the space’s mailbox on. The server can read neither the space nor the answers.',
+  mailbox:
+    'This keeps an encrypted copy of the space on the server. The server can read neither the space nor the answers.',
   create: 'Make a guest link',
   link: 'Guest link',
   localOnly: 'This link only works on this computer, because Peerloom runs here as “localhost”.',

@@ -4,11 +4,12 @@ import { kindIn } from '../../space/locks/device-kind.ts';
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { words } from './words.ts';
+import { nameOf } from '../../ui/names.ts';
 
 /** Undefined: neither has a name for it. */
 export function knownName(session: SpaceSession, deviceId: DeviceId | undefined): string | undefined {
   const name = deviceId && nameOfDevice(session, deviceId)?.trim();
-  if (name !== undefined && name !== '') return name;
+  if (name !== undefined && name !== '') return nameOf(name);
   const { lock, offer } = session.lockState() ?? {};
   const signed = [lock, offer].find(one => one?.deviceId === deviceId)?.name.trim();
   return signed === '' ? undefined : signed;

@@ -6,7 +6,7 @@ import { dayOf, whenOf } from '../../ui/when.ts';
 import type { Reason } from './staying.ts';
 import type { MailboxStatus } from '../../space/mailbox/mailbox.ts';
 
-export type Pair = readonly [strong: string, rest: string];
+type Pair = readonly [strong: string, rest: string];
 
 const devicesOf = (count: number): string => countOf(count, 'device');
 
@@ -46,7 +46,7 @@ export const words = {
     notYet: 'There is no such link until the space has reached this device.',
     several: 'Access was changed in two places at once. No link works until a new one is made, below.',
     leftOut: (name: string): string =>
-      `${name} went on without this device. A link from here doesn’t lead to the others.`,
+      `${name} removed this device. A link from here doesn’t lead to the others.`,
   },
 
   links: {
@@ -62,17 +62,9 @@ export const words = {
   },
 
   erase: {
-    done: (who: string | undefined): Pair => [
-      `${who ?? 'You'} erased the history of this space.`,
-      'It’s gone from this device. People shows who may still have it.',
-    ],
-    behind: [
-      'History is being erased.',
-      'This device keeps its copy until it has saved the new one. You can keep writing; your changes are sent after that.',
-    ],
     unmoved: (names: readonly string[]): Pair => [
       `May still have the erased history: ${listOf(names)}.`,
-      'A device deletes it, and its part of the mailbox, when it next syncs with an up-to-date app.',
+      'A device deletes it, and its part of the server’s copy, when it next syncs with an up-to-date app.',
     ],
   },
   progress: {
@@ -82,9 +74,9 @@ export const words = {
     meaning:
       'They get it when they’re online with one that has it. Until then, anyone who was removed or has an old link can read what they write.',
     asked:
-      'They’re asked to go along when they’re online with one that has. Anyone who says no needs a new link to come back.',
+      'They’re asked to agree when they’re online with one that has. Anyone who says no needs a new link to come back.',
     needsLink: (names: readonly string[]): string =>
-      `${listOf(names)} ${names.length === 1 ? 'needs' : 'need'} a new link: an always-on copy can’t be asked. Get a link from Share, and start the copy again with it.`,
+      `${listOf(names)} ${names.length === 1 ? 'needs' : 'need'} a new link: an unattended computer can’t be asked. Get a link from Share, and restart Peerloom there with it.`,
     harmless: 'They get it when they’re online with one that has it. What they write arrives then.',
   },
 
@@ -98,36 +90,35 @@ export const words = {
     lost: {
       title: (name: string): string => `Remove ${name}’s lost device?`,
       about:
-        'Whoever finds it can’t read or change anything written from now on, and every link made so far stops working, reading links too. It can’t take back the copy on that device.',
+        'Anyone who finds it can’t read or change anything written from now on, and every link made so far stops working, reading links too. It can’t take back the copy on that device.',
       yes: 'Remove the device',
     },
     renew: {
       title: 'Make a new link?',
       about:
-        'Every link made so far stops working, reading links too. The devices that stay go on without needing one. It can’t take back what anyone has already read.',
+        'Every link made so far stops working, reading links too. The devices that stay don’t need a new one. It can’t take back what anyone has already read.',
       yes: 'Make a new link',
     },
     reading: {
       title: 'Turn on reading links?',
       about: 'The devices below can still edit, and the link you have shared keeps working.',
     },
-    offer:
-      'The others are asked whether they go along with you. Those who say no stay behind, and no longer get your changes.',
+    offer: 'The others are asked to agree. Those who say no stay behind, and no longer get your changes.',
     adminOffer:
-      'The others are asked whether they go along with you, and send nothing from then until they answer. Those who say no stay behind.',
-    offerCopy: 'An always-on copy can’t be asked: start it with a new link afterwards.',
-    offerYes: 'Ask the others to go along',
+      'The others are asked to agree, and send nothing from then until they answer. Those who say no stay behind.',
+    offerCopy: 'An unattended computer can’t be asked: restart Peerloom there with a new link afterwards.',
+    offerYes: 'Ask the others to agree',
     unseenGuests: ({ failure, localError }: MailboxStatus): string => {
       if (failure === 'locked')
         return 'Access has changed since this copy was made. Anyone who has joined since then isn’t listed here, and would be shut out too.';
       const isSilent = (failure ?? 'unreachable') === 'unreachable' && localError === undefined;
-      return `The mailbox ${isSilent ? 'didn’t answer' : 'couldn’t be read'}. Anyone who has joined through it since its last answer isn’t listed here, and would be shut out too.`;
+      return `${isSilent ? 'The server didn’t answer' : 'The server’s copy couldn’t be read'}. Anyone who has joined since its last answer isn’t listed here, and would be shut out too.`;
     },
     stays: 'Who stays',
     own: 'This device',
     ownLine: 'Always stays',
     yours: 'yours',
-    alwaysOn: 'always-on copy',
+    alwaysOn: 'unattended computer',
     firstLink: 'the first link',
     yourLink: 'your link',
     linkOf: (name = 'someone'): string => `${name}’s link`,
@@ -167,8 +158,8 @@ export const words = {
       },
     },
     atOnce: [
-      'Empty the old mailbox at once',
-      'Otherwise earlier links open what was there until the new mailbox has it all, so that a lost device can’t lose the space.',
+      'Delete the server’s old copy right away',
+      'Otherwise it stays as a safeguard until the new copy is complete, and earlier links can still open it.',
     ],
     keep: 'Stays',
     leave: 'Remove',
@@ -190,17 +181,20 @@ export const words = {
     refused: 'That didn’t work: access to this space has just changed.',
   },
 
+  /** The one way to continue a space without its admin: from a member's copy, an older copy or a backup. */
+  takeOver: {
+    open: 'Take over this space…',
+    title: 'Take over this space?',
+    about: 'You become its admin, and it continues from the copy on this device.',
+  },
+
   notFounder: {
     title: (founder: string): string => `Only ${founder} can do this`,
     about: (founder: string): string =>
       `Only an admin’s device can remove people and end links. Ask ${founder} to do it there.`,
-    lost: 'If that device is lost for good, you can go on without it. Each of the others is asked whether they go along.',
-    without: (founder: string | undefined): string =>
-      `Go on without ${founder === undefined ? 'that' : `${founder}’s`} device…`,
-    withoutTitle: (founder: string | undefined): string =>
-      `Go on without ${founder === undefined ? 'the first' : `${founder}’s`} device?`,
+    lost: 'If that device is lost for good, you can take over as admin. Each of the others is asked to agree.',
     oldTitle: 'The others have to agree',
-    old: 'Only the device that started a space can remove people without asking, and this space is too old to know which one that was. You can go on without a device: each of the others is asked whether they go along.',
+    old: 'Only the device that started a space can remove people without asking, and this space is too old to know which one that was. You can take over as admin. Each of the others is asked to agree.',
   },
 
   refused: {
@@ -211,115 +205,6 @@ export const words = {
     'too-many': 'That many devices can’t stay. Remove some.',
     'new-device': 'Another device has just joined, so nothing was changed. Choose whether it stays.',
   } satisfies Record<LockRefusal | 'unconfirmed', string>,
-
-  notices: {
-    label: 'Access to this space',
-    moving: ['Access to this space has changed.', 'This tab reconnects as soon as everything is saved.'],
-    invited: [
-      'Waiting for someone to answer the new link.',
-      'You can go on with your copy. It joins the others when one of them is online.',
-    ],
-    restored: [
-      'This backup doesn’t know your link.',
-      'What you write reaches others once a device that knows it is online. If none is left, go on from the backup with a new link.',
-    ],
-    goOnRestored: 'Go on from the backup…',
-    entering: [
-      'Your link isn’t confirmed yet.',
-      'What you write is saved here, and reaches the others once a device that knows the link is online.',
-    ],
-    leftOut: (name: string, wallMs: number): Pair => [
-      `${name} changed who has access ${onDay(wallMs)}. This device is no longer in the space.`,
-      `You keep your copy and can go on alone. To join the others again, ask ${name} for a new link.`,
-    ],
-    readerLeftOut: (name: string, wallMs: number): Pair => [
-      `${name} changed who has access ${onDay(wallMs)}, which ended your reading link.`,
-      `You keep your copy, but get no more changes. Ask ${name} for a new link.`,
-    ],
-    split: (name: string, wallMs: number): Pair => [
-      'This space has split in two.',
-      `Another copy went on alone ${onDay(wallMs)}, under the name ${name}, and doesn’t get what you write here.`,
-    ],
-    rejoin: 'To bring them together, choose one copy and open its link on the other device.',
-    wentAlone: (name: string, wallMs: number): Pair => [
-      `${name} went on without this device ${onDay(wallMs)}.`,
-      `Nobody else is known to have gone along. What you write and confirm here no longer reaches ${name}, so a place can be booked twice. To follow, ask ${name} for a new link.`,
-    ],
-    checkWith: (name: string): string =>
-      `Anyone with a link can do this, under any name, so check with ${name}.`,
-    wentOn: (name: string, other: string, wallMs: number): Pair => [
-      `${name} went on without this device ${onDay(wallMs)}, and ${other} went along.`,
-      `To join them, ask ${name} for a new link. What you wrote here comes along.`,
-    ],
-    paused:
-      'Until then this device confirms no bookings. If you go on separately it does again, and a place can be booked both here and there.',
-    separately: 'Go on separately',
-    leftMayConfirm:
-      'They need a new link to come back. Bookings that they confirm meanwhile don’t count here, and show as conflicts then.',
-    offer: (name: string, count: number): string =>
-      `${name} goes on with ${count === 1 ? 'one device' : `these ${devicesOf(count)}`}.`,
-    goAlong: 'Go along?',
-    /** `owner`: undefined if it was their own. */
-    lost: (name: string, kind: string, owner: string | undefined): string =>
-      `${name} says that ${owner === undefined ? 'their' : `${owner}’s`} ${kind} was lost.`,
-    lostDevices: (lost: readonly string[], from: string): string =>
-      `Go on without the ${listOf(lost)}? This comes from the ${from}.`,
-    lastMet: (label: string, wallMs: number | undefined): string =>
-      wallMs === undefined ? label : `${label} (last seen ${dayOf(wallMs)})`,
-    alsoWithout: (names: readonly string[]): string => `Also left out: ${names.join(', ')}.`,
-    untilAnswered: (name: string): string =>
-      `Until you answer, what you write stays on this device. It’s signed by an admin’s device, but a thief could have that one, so check with ${name}.`,
-    declined: (name: string, isLoss: boolean): Pair => [
-      `You didn’t go along with ${name}.`,
-      `${isLoss ? 'Whoever has the lost device' : `Those whom ${name} left out`} can read what you write, and ${name} no longer gets it.`,
-    ],
-    acceptLate: 'Go along after all',
-    cannotAccept: (name: string): string =>
-      `Going along now would let a removed device back in. To join ${name}, ask for a new link.`,
-    reported: (label: string, name: string): string =>
-      `The ${label} can read this space until an admin removes it. Check with ${name} that it’s the right one.`,
-    keepReported: 'Keep it',
-    removeReported: 'Remove it…',
-    nowAdmin: [
-      'You’re now an admin of this space.',
-      'You can remove people and lost devices in People, end links in Share, and erase history in Settings.',
-    ],
-    copy: [
-      'This is an older copy, and isn’t connected to the others.',
-      'The space has a new link now. Ask a member for it.',
-    ],
-    copyAsLastResort: 'If nobody has the space any more, go on from this copy and invite the others again.',
-    goOnCopy: 'Go on from this copy…',
-    stillOpen: 'Earlier links still open what was in the mailbox, until the new mailbox has everything.',
-    noRoom: [
-      'The server is too full to finish the change of access.',
-      'Earlier links still open the old mailbox, the server’s copy of this space. Emptying it stops that and makes room. Members’ devices keep everything; leave this one open until the new mailbox is filled.',
-    ],
-    emptyOld: 'Empty the old mailbox',
-    without: (names: readonly string[]): string => `Without: ${names.join(', ')}.`,
-    caution: (name: string): string =>
-      `Anyone here can ask this, under any name, so check with ${name} first. If you go along, that device decides who can remove people, and those left out get no more of your changes.`,
-    yes: 'Go along',
-    no: 'Not me',
-    /** `name`: undefined if this device did it. */
-    readingOn: (name: string | undefined): Pair => [
-      `${name ?? 'You'} turned on reading links.`,
-      'The link shared so far keeps working.',
-    ],
-    changed: (
-      name: string | undefined,
-      out: readonly string[],
-      isHandedOver: boolean,
-      instead?: string,
-    ): Pair => [
-      `${name ?? 'You'} changed who has access to this space.`,
-      `${out.length === 0 ? '' : `No longer in it: ${listOf(out)}. `}${instead ?? (isHandedOver ? 'Earlier links have stopped working; make a new link in Share.' : 'The mailbox hasn’t confirmed this yet, so earlier links may still work, and members who are away may not hear of it.')}`,
-    ],
-    leftoversOpen:
-      'One exception: an earlier link still opens what absent or removed members had sent to the mailbox, until that is withdrawn or expires.',
-    leftovers:
-      'The server still holds what absent or removed members sent before, encrypted for the earlier link, until it is withdrawn or expires.',
-  },
 
   unshared: {
     notice: 'Some of what you wrote is only on this device.',
@@ -341,7 +226,7 @@ export const words = {
 } as const;
 
 /** `today`, `on Tuesday`, `on 3 November 2026`. */
-function onDay(wallMs: number): string {
+export function onDay(wallMs: number): string {
   const day = dayOf(wallMs);
   return day === 'today' || day === 'yesterday' ? day : `on ${day}`;
 }

@@ -12,6 +12,7 @@ import { words as all } from './words.ts';
 import { styles } from './ws-links.styles.ts';
 
 import { nameOf } from '../../ui/names.ts';
+import { notices, words as noticeWords } from './notice-words.ts';
 
 const words = all.links;
 /** A space without a lock has one link, and no record of who used it. */
@@ -53,9 +54,9 @@ export class WsLinks extends LitElement {
       ${
         state.declined?.canAccept === true
           ? html`<p class="renew">
-              ${all.notices.declined(nameOf(state.declined.name), false)[0]}
+              ${notices.declined(nameOf(state.declined.name), false)[0]}
               <button type="button" class="button" @click=${() => this.#locks.locks?.answer(true)}>
-                ${all.notices.acceptLate}
+                ${noticeWords.acceptLate(nameOf(state.declined.name))}
               </button>
             </p>`
           : nothing

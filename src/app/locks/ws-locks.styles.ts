@@ -1,6 +1,8 @@
 import { css } from 'lit';
+import { detailsStyles } from '../status/notice-text.ts';
 
 export const styles = css`
+  ${detailsStyles}
   :host {
     display: block;
   }
@@ -23,9 +25,6 @@ export const styles = css`
   b {
     font-weight: 600;
   }
-  .caution {
-    color: var(--ink-2);
-  }
   .buttons {
     display: flex;
     gap: 8px;
@@ -39,15 +38,18 @@ export const styles = css`
     .icon {
       margin-top: 2px;
     }
-    section:has(.primary, .caution) {
+    section:has(.primary, .action) {
       flex-wrap: wrap;
     }
-    section:has(.primary, .caution) .says {
+    section:has(.primary, .action) .says {
       flex-basis: 80%;
     }
     .buttons:has(.primary),
     .buttons:has(.primary) .button {
       flex: 1 1 100%;
+      min-width: 0;
+      white-space: normal;
+      overflow-wrap: anywhere;
     }
   }
 `;

@@ -12,6 +12,7 @@ import { PlainSession } from '../testing/plain-session.ts';
 import { device, peer, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { quietMs } from './staying.ts';
+import { notices } from './notice-words.ts';
 
 const root = screenForEach();
 let session: PlainSession;
@@ -147,7 +148,7 @@ describe('removing', () => {
     open();
     await button('Eli: more').click();
     await page.getByRole('menuitem', { name: 'This device is lost…' }).click();
-    await button('Yes, it’s lost').click();
+    await button('Mark it as lost').click();
     await leaveOutTheDoubtful();
     await button('Remove the device').click();
     await expect.poll(stays).toEqual([[1, 2]]);
@@ -179,9 +180,9 @@ describe('removing', () => {
     open();
     await remove('Eli');
     await expect.element(page.getByRole('dialog', { name: 'Only Ana can do this' })).toBeVisible();
-    await button('Go on without Ana’s device…').click();
+    await button('Take over this space…').click();
     await leaveOutTheDoubtful();
-    await button('Ask the others to go along').click();
+    await button('Ask the others to agree').click();
     await expect.poll(stays).toEqual([[2]]);
   });
 
@@ -189,9 +190,9 @@ describe('removing', () => {
     locks.show({ isFounder: false, founder: undefined });
     open();
     await remove('Eli');
-    await button('Go on without Eli’s device…').click();
+    await button('Take over this space…').click();
     await leaveOutTheDoubtful();
-    await button('Ask the others to go along').click();
+    await button('Ask the others to agree').click();
     await expect.poll(stays).toEqual([[1, 2]]);
   });
 
@@ -221,7 +222,7 @@ describe('People', () => {
     locks.show({ lock: { ...lockOf([0, 1, 6], [6]), offeredMs: 5 } });
     open();
     await expect.element(people().getByText('Needs a new link', { exact: true })).toBeVisible();
-    await expect.element(people().getByText(/^Pi needs a new link.*start the copy again/)).toBeVisible();
+    await expect.element(people().getByText(/^Pi needs a new link.*restart Peerloom there/)).toBeVisible();
     session.logged.rekeyedMs.set(device(6), 6);
     locks.show({});
     await expect.element(people().getByText('Not seen yet')).toBeVisible();
@@ -335,9 +336,7 @@ describe('notices', () => {
   test('a new lock is told until it is closed, with those who went at this one', async () => {
     locks.show({ lock: lockOf([0, 1, 2, 3]) });
     open();
-    await expect
-      .element(notice())
-      .toHaveTextContent('Ana changed who has access to this space. No longer in it: Dee.');
+    await expect.element(notice()).toHaveTextContent('Ana removed Dee.');
     await notice().getByRole('button', { name: 'Close' }).click();
     reload();
     await expect.element(people()).toBeVisible();
@@ -345,19 +344,36 @@ describe('notices', () => {
     session.metBefore.set(device(3), { profile: { name: 'Eli', colour: 3 }, metMs: 0 });
     session.show(status(together, { peers: [peer(1), peer(2)] }), ['Ana', 'Bo']);
     locks.show({ lock: { ...lockOf([0, 1, 2]), wallMs: signed.wallMs + 1 } });
-    await expect.element(notice()).toHaveTextContent('No longer in it: Eli.');
+    await expect.element(notice()).toHaveTextContent('Ana removed Eli.');
   });
 
   test('an offer names who goes on and who does not, as text, and is answered', async () => {
     const name = '<b>Ana</b>';
     locks.show({ offer: { ...signed, name, devices: [0, 1, 2].map(device) } });
     open();
-    await expect
-      .element(notice())
-      .toHaveTextContent(`${name} goes on with these 3 devices. Go along? Ana, Bo, you. Without: Eli.`);
-    await button('Go along').click();
+    await expect.element(notice()).toHaveTextContent(`${name} wants to take over as admin and remove Eli.`);
+    await notice().getByText('Details').click();
+    await expect.element(page.getByText('Staying: Ana, Bo, you.')).toBeVisible();
+    await button(`Make ${name} the admin`).click();
     await expect.element(notice()).not.toBeInTheDocument();
     expect(locks.answers).toEqual([true]);
+  });
+
+  test('the buttons of a reported loss name every device that would go', async () => {
+    const lost = [{ deviceId: device(6), kind: 'phone', isOwn: true }] as const;
+    locks.show({ offer: { ...signed, isByAdmin: true, lost, devices: [0, 1, 2].map(device) } });
+    open();
+    await expect.element(button('Remove Ana’s phone and Eli')).toBeVisible();
+    await button('Keep Ana’s phone and Eli').click();
+    await expect.poll(() => locks.answers).toEqual([false]);
+  });
+
+  test.each(Object.entries(notices))('%s has two short sentences outside its details', (name, textOf) => {
+    const facts = ['changed', 'erased'].includes(name) ? ['Ana', 'unconfirmed', ['Bo']] : ['Ana', 0, 'Bo'];
+    for (const sentence of Reflect.apply(textOf, undefined, facts).slice(0, 2)) {
+      expect(sentence).toMatch(/^[^.?!]+\.$/);
+      expect(sentence.length).toBeLessThan(90);
+    }
   });
 
   test('the summary names those who were never met, and counts the devices of one name', async () => {
@@ -373,19 +389,19 @@ describe('notices', () => {
     session.logged.names.set(device(6), { name: 'Ana', isAlwaysOn: false, wallMs: 0 });
     locks.show({ lock: lockOf([0, 1, 2, 3]), removed: [device(6)] });
     open();
-    await expect.element(notice()).toHaveTextContent(/No longer in it: Ana’s device \w{4} and Dee\./);
+    await expect.element(notice()).toHaveTextContent(/removed Ana’s device \w{4} and Dee\./);
   });
 
   test('an offer without this device is told; once it is accepted, the person has to decide', async () => {
     locks.show({ leftBehind: { ...signed, acceptedBy: undefined } });
     open();
-    await expect.element(notice()).toHaveTextContent('Ana went on without this device today. Nobody else');
+    await expect.element(notice()).toHaveTextContent('Ana continued without this device today. Nobody else');
     await notice().getByRole('button', { name: 'Close' }).click();
     await expect.element(notice()).not.toBeInTheDocument();
     locks.show({ leftBehind: { ...signed, acceptedBy: device(2) } });
-    await expect.element(notice()).toHaveTextContent(/and Bo went along.*confirms no bookings/);
+    await expect.element(notice()).toHaveTextContent(/and Bo agreed.*confirms no bookings/);
     expect(await accessibilityFaults()).toEqual([]);
-    await button('Go on separately').click();
+    await button('Keep a separate space').click();
     await expect.element(notice()).not.toBeInTheDocument();
   });
 
@@ -425,8 +441,8 @@ describe('notices', () => {
     const founder = 'f0'.repeat(16) as never;
     locks.show({ founder, isFounder: false, leftOut: { ...signed, wallMs: Date.now() - 60_000 } });
     open();
-    await page.getByRole('button', { name: 'Go on from this copy…' }).click();
-    await expect.element(page.getByRole('button', { name: 'Ask the others to go along' })).toBeVisible();
+    await page.getByRole('button', { name: 'Take over this space…' }).click();
+    await expect.element(page.getByRole('button', { name: 'Ask the others to agree' })).toBeVisible();
   });
 
   test('a guest with an old link is told so in place of the page', async () => {

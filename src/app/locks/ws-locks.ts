@@ -16,7 +16,7 @@ import { lockIcon } from './icons.ts';
 import { keepNews, newsOf, type LockNews } from './lock-news.ts';
 import { namesOf, namesOfRemoved, deviceLabel, knownName } from './names.ts';
 import { isOlderCopy } from './older-copy.ts';
-import { words as all, type Pair } from './words.ts';
+import { words as all } from './words.ts';
 import { styles } from './ws-locks.styles.ts';
 import './ws-new-lock.ts';
 import './ws-unshared.ts';
@@ -24,8 +24,10 @@ import type { LockQuestion, WsNewLock } from './ws-new-lock.ts';
 import { askToMakeAdmin, type AdminQuestion, isAdmin } from './admins.ts';
 import { ExpiryController } from '../status/expiry-controller.ts';
 import { setUrgency, type Urgency } from '../status/urgency.ts';
+import { notices, words, type EarlierLinks } from './notice-words.ts';
+import { offerQuestion } from './offer-question.ts';
+import { noticeText, type NoticeText } from '../status/notice-text.ts';
 
-const words = all.notices;
 /** A link is mostly confirmed with the first device that is met. */
 const enteringMs = 10_000;
 
@@ -92,20 +94,17 @@ export class WsLocks extends LitElement {
   #notice(session: SpaceSession, state: LockState): Line | undefined {
     const { leftOut, leftBehind, offer, lock, role } = state;
     // Otherwise it takes a blink, and a line that comes and goes would move the page.
-    if (state.isMoving) return this.view?.status.keeping.type === 'not-kept' ? line(words.moving) : undefined;
-    if (state.isInvited) return line(words.invited);
+    if (state.isMoving)
+      return this.view?.status.keeping.type === 'not-kept' ? line(notices.moving()) : undefined;
+    if (state.isInvited) return line(notices.invited());
     if (offer !== undefined) return this.#offer(session, offer);
     if (this.waiting) return undefined;
     if (leftBehind?.acceptedBy !== undefined)
       return this.#leftBehind(session, leftBehind, leftBehind.acceptedBy);
-    if (isOlderCopy(session, state))
-      return line(
-        words.copy,
-        this.#button(words.goOnCopy, () => void this.#ask({ type: 'renew' })),
-        words.copyAsLastResort,
-      );
+    const takeOver = this.#button(all.takeOver.open, () => void this.#ask({ type: 'renew' }), 'action');
+    if (isOlderCopy(session, state)) return line(notices.olderCopy(), takeOver);
     if (leftOut !== undefined) {
-      const says = role === 'reader' ? words.readerLeftOut : words.leftOut;
+      const says = role === 'reader' ? notices.readerLeftOut : notices.leftOut;
       return line(says(nameOf(leftOut.name), leftOut.wallMs));
     }
     const change = this.#change(session, state);
@@ -116,20 +115,15 @@ export class WsLocks extends LitElement {
     const closedKey = `peerloom-offer-${session.spaceId}`;
     if (leftBehind !== undefined && leftBehind.wallMs !== (this.closedMs ?? Number(keptChoice(closedKey)))) {
       const close = (): void => keepChoice(closedKey, String((this.closedMs = leftBehind.wallMs)));
-      const name = nameOf(leftBehind.name);
       return line(
-        words.wentAlone(name, leftBehind.wallMs),
+        notices.takenOverAlone(nameOf(leftBehind.name), leftBehind.wallMs),
         this.#button(all.close, close),
-        words.checkWith(name),
       );
     }
     if (role === 'entering' && lock !== undefined && session.group.isRestored)
-      return line(
-        words.restored,
-        this.#button(words.goOnRestored, () => void this.#ask({ type: 'renew' })),
-      );
-    if (role === 'entering') return this.hasLasted ? line(words.entering) : undefined;
-    if (isErasing) return line(all.erase.behind);
+      return line(notices.restored(), takeOver);
+    if (role === 'entering') return this.hasLasted ? line(notices.entering()) : undefined;
+    if (isErasing) return line(notices.erasing());
     return (
       this.#split(session, state) ??
       this.#reported(session, state) ??
@@ -151,38 +145,20 @@ export class WsLocks extends LitElement {
     const who = lock.deviceId === session.deviceId ? undefined : nameOf(lock.name);
     const went = news.went.filter(id => !lock.devices.some(({ deviceId }) => deviceId === id));
     const isOffer = lock.offeredMs === lock.wallMs && went.length > 0;
-    const {
-      isLockHandedOver = true,
-      hasLeftovers = false,
-      keepsEarlier = false,
-      isLockPending,
-    } = this.view?.mailbox ?? {};
-    const stillOpen = keepsEarlier && !lock.keepsLink ? words.stillOpen : undefined;
+    const { isLockHandedOver = true, hasLeftovers = false } = this.view?.mailbox ?? {};
     const isErasure = lock.erasure?.isNew === true && went.length === 0;
-    const notes = [
-      isErasure && stillOpen,
-      isOffer && words.leftMayConfirm,
-      hasLeftovers &&
-        !lock.keepsLink &&
-        (lock.offeredMs === undefined ? words.leftovers : words.leftoversOpen),
-    ];
+    const links = earlierLinksOf(this.view?.mailbox, lock.offeredMs !== undefined);
+    const out = namesOfRemoved(
+      session,
+      went,
+      lock.devices.map(({ deviceId }) => deviceId),
+    );
+    const text = lock.keepsLink ? notices.readingOn(who) : notices.changed(who, links, out);
     const said = line(
-      isErasure
-        ? all.erase.done(who)
-        : lock.keepsLink
-          ? words.readingOn(who)
-          : words.changed(
-              who,
-              namesOfRemoved(
-                session,
-                went,
-                lock.devices.map(({ deviceId }) => deviceId),
-              ),
-              isLockHandedOver,
-              isLockPending === true ? undefined : stillOpen,
-            ),
+      isErasure ? notices.erased(who, links) : text,
       this.#button(all.close, () => this.#markRead()),
-      notes.filter(Boolean).join(' ') || undefined,
+      isOffer ? words.leftMayConfirm : '',
+      hasLeftovers && !lock.keepsLink ? words.leftovers : '',
     );
     if (lock.keepsLink && !isErasure) return { ...said, urgency: 'news', expires: who === undefined };
     const isDelivered =
@@ -204,7 +180,7 @@ export class WsLocks extends LitElement {
 
   #split(session: SpaceSession, { split }: LockState): Line | undefined {
     const close = split && this.#closer(session, 'split', split.deviceId);
-    return close && line(words.split(nameOf(split.name), split.wallMs), close, words.rejoin);
+    return close && line(notices.split(nameOf(split.name), split.wallMs), close);
   }
 
   #declined(session: SpaceSession, { declined }: LockState): Line | undefined {
@@ -212,14 +188,14 @@ export class WsLocks extends LitElement {
     if (declined?.isByAdmin !== true || close === undefined) return undefined;
     const name = nameOf(declined.name);
     const accept = this.#button(
-      words.acceptLate,
+      words.acceptLate(name),
       () => void session.locks().then(locks => locks.answer(true)),
       'primary',
     );
     return line(
-      words.declined(name, declined.lost !== undefined),
+      notices.declined(name, declined.lost !== undefined),
       html`${close} ${declined.canAccept ? accept : nothing}`,
-      declined.canAccept ? undefined : words.cannotAccept(name),
+      declined.canAccept ? '' : words.cannotAccept(name),
     );
   }
 
@@ -230,15 +206,17 @@ export class WsLocks extends LitElement {
     const { deviceId, kind, by } = report;
     const name = nameOf(knownName(session, by) ?? '');
     const owner = nameOf(knownName(session, deviceId) ?? '');
+    const device = [all.deviceOf(owner, kind)];
     const keep = (): void => void dismissReports(parts, deviceId).catch(console.error);
     const remove = (): void =>
       void this.#ask({ type: 'remove', device: deviceId, name: owner, isLost: true });
     return line(
       [
         words.lost(name, kind, owner === name ? undefined : owner),
-        words.reported(deviceLabel(kind, deviceId), owner),
+        ...words.reported(deviceLabel(kind, deviceId), owner),
       ],
-      html`${this.#button(words.keepReported, keep)} ${this.#button(words.removeReported, remove, 'primary')}`,
+      html`${this.#button(words.keep(device, 1), keep)}
+      ${this.#button(`${words.remove(device, 1)}…`, remove, 'primary')}`,
     );
   }
 
@@ -248,8 +226,8 @@ export class WsLocks extends LitElement {
       failure?.endsWith('-full') === true || filesLeftOut.some(({ reason }) => reason === 'no-room');
     return keepsEarlier && lacksRoom
       ? line(
-          words.noRoom,
-          this.#button(words.emptyOld, () => void mailbox?.withdrawEarlier(), 'primary'),
+          notices.noRoom(),
+          this.#button(words.deleteOldCopy, () => void mailbox?.withdrawEarlier(), 'primary'),
         )
       : undefined;
   }
@@ -267,50 +245,23 @@ export class WsLocks extends LitElement {
     )
       return undefined;
     const close = this.#closer(session, 'admin', '');
-    return close && { ...line(words.nowAdmin, close), urgency: 'news' };
+    return close && { ...line(notices.nowAdmin(), close), urgency: 'news' };
   }
 
   #leftBehind(session: SpaceSession, { name, wallMs }: LeftBehind, acceptedBy: DeviceId): Line {
     const [other = ''] = namesOf(session, [acceptedBy]);
     const separately = (): void => void session.locks().then(locks => locks.goOnSeparately());
     return line(
-      words.wentOn(nameOf(name), other, wallMs),
-      session.isReader ? undefined : this.#button(words.separately, separately),
-      session.isReader ? undefined : words.paused,
+      notices.takenOver(nameOf(name), wallMs, other),
+      session.isReader ? undefined : this.#button(words.separately, separately, 'action'),
+      session.isReader ? '' : words.paused,
     );
   }
 
-  #offer(
-    session: SpaceSession,
-    { name, devices, deviceId: signer, kind, lost = [], isByAdmin }: Offer,
-  ): Line {
-    const who = nameOf(name);
-    const answer = (goesAlong: boolean) => () => void session.locks().then(locks => locks.answer(goesAlong));
-    const says = words.offer(who, devices.length);
-    const out = session
-      .status()
-      .devices.map(({ deviceId }) => deviceId)
-      .filter(deviceId => !devices.includes(deviceId));
-    const without = out.length === 0 ? '' : words.without(namesOf(session, out));
-    const [first] = lost;
-    const labels = lost.map(one =>
-      words.lastMet(deviceLabel(one.kind, one.deviceId), session.met().get(one.deviceId)?.metMs),
-    );
-    const others = out.filter(deviceId => !lost.some(one => one.deviceId === deviceId));
-    return line(
-      first === undefined
-        ? [`${says} ${words.goAlong}`, `${namesOf(session, devices).join(', ')}. ${without}`]
-        : [
-            words.lost(
-              who,
-              first.kind,
-              first.isOwn ? undefined : nameOf(knownName(session, first.deviceId) ?? ''),
-            ),
-            `${words.lostDevices(labels, deviceLabel(kind, signer))} ${others.length === 0 ? '' : words.alsoWithout(namesOf(session, others))}`,
-          ],
-      html`${this.#button(words.no, answer(false))} ${this.#button(words.yes, answer(true), 'primary')}`,
-      isByAdmin === true ? words.untilAnswered(who) : words.caution(who),
-    );
+  #offer(session: SpaceSession, offer: Offer): Line {
+    const { text, no, yes } = offerQuestion(session, offer);
+    const answer = (accepts: boolean) => () => void session.locks().then(locks => locks.answer(accepts));
+    return line(text, html`${this.#button(no, answer(false))} ${this.#button(yes, answer(true), 'primary')}`);
   }
 
   /** It goes when it is pressed, so the focus returns to the page. */
@@ -329,14 +280,19 @@ export class WsLocks extends LitElement {
   }
 }
 
-const line = ([strong, rest]: Pair, buttons?: TemplateResult, caution?: string): Line => ({
+/** `isOffer`: the host does not close the earlier mailbox, since members may decline. */
+function earlierLinksOf(mailbox: SessionView['mailbox'], isOffer: boolean): EarlierLinks {
+  if (mailbox === undefined) return 'ended';
+  if (mailbox.keepsEarlier === true && mailbox.isLockPending !== true) return 'openOldCopy';
+  if (!mailbox.isLockHandedOver) return 'unconfirmed';
+  return mailbox.hasLeftovers && isOffer ? 'openLeftovers' : 'ended';
+}
+
+const line = (text: NoticeText, buttons?: TemplateResult, ...details: string[]): Line => ({
   urgency: 'urgent',
   content: html`<section aria-label=${words.label}>
     ${lockIcon}
-    <div class="says">
-      <p><b>${strong}</b> ${rest}</p>
-      ${caution === undefined ? nothing : html`<p class="caution">${caution}</p>`}
-    </div>
+    <div class="says">${noticeText([...text, ...details])}</div>
     ${buttons === undefined ? nothing : html`<div class="buttons">${buttons}</div>`}
   </section>`,
 });

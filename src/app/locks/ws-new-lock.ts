@@ -255,13 +255,13 @@ export class WsNewLock extends LitElement {
   }
 
   #notFounder(asked: Asked): TemplateResult {
-    const { session, locks, question } = asked;
+    const { session, locks } = asked;
     const said = all.notFounder;
     const { founder } = locks.state;
     const name = knownName(session, founder);
     const isOld = founder === undefined;
     const admins = locks.state.admins && namesOf(session, locks.state.admins).join(' or ');
-    const goOn = (): void => {
+    const takeOver = (): void => {
       void this.#choose(asked);
       this.dialog.focus();
     };
@@ -269,8 +269,8 @@ export class WsNewLock extends LitElement {
       <p id="about">${isOld ? said.old : said.about(admins ?? name ?? all.founder)}</p>
       ${isOld ? nothing : html`<p class="quiet">${said.lost}</p>`}
       <div class="choices">
-        <button type="button" class="button ${isOld ? '' : 'quiet'}" @click=${goOn}>
-          ${said.without(isOld && question.type === 'remove' ? question.name : name)}
+        <button type="button" class="button ${isOld ? '' : 'quiet'}" @click=${takeOver}>
+          ${all.takeOver.open}
         </button>
         <button type="button" class="button" @click=${() => this.dialog.close()}>${all.close}</button>
       </div>`;
@@ -301,10 +301,8 @@ export class WsNewLock extends LitElement {
       this.chosen = new Map([...this.chosen, ...open.map(deviceId => [deviceId, true] as const)]);
       this.dialog.focus();
     };
-    return html`<h2 id="title">
-        ${lost === undefined ? title : all.notFounder.withoutTitle(knownName(session, lost))}
-      </h2>
-      <p id="about">${about}</p>
+    return html`<h2 id="title">${lost === undefined ? title : all.takeOver.title}</h2>
+      <p id="about">${lost === undefined ? nothing : all.takeOver.about} ${about}</p>
       ${this.#own.length > 0 ? html`<p>${words.otherSpaces}</p>` : nothing}
       ${isFollowed ? nothing : html`<p>${isAdmin(session, locks.state) ? words.adminOffer : `${words.offer} ${hasCopy ? words.offerCopy : ''}`}</p>`}
       ${endsGuestLinks && html`<p>${endsGuestLinks}</p>`}

@@ -27,6 +27,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
   readonly #names: NamesService;
   readonly #catalogue: SpaceSession['catalogue'];
   readonly #shelf: SpaceShelf;
+  readonly #isCutOff: () => boolean;
 
   constructor(
     runtime: SpaceRuntime,
@@ -39,6 +40,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     super(runtime, { servers: pageServers(), files: () => session.files?.(), isCutOff });
     this.#runtime = runtime;
     this.#names = names;
+    this.#isCutOff = isCutOff;
     this.#shelf = session.shelf;
     this.#catalogue = session.catalogue;
     names.mailbox = this;
@@ -89,7 +91,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
   }
 
   get view(): MailboxView {
-    const { status } = this;
+    const status = { ...this.status, isCutOff: this.#isCutOff() };
     const isPaused = this.#runtime.locks.loaded?.isPaused === true;
     const { tone, strong, rest } = mailboxWords(status, this.#runtime.replica.isReader);
     return {

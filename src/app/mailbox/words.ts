@@ -1,4 +1,4 @@
-/** What the app says of a space's mailbox. Pure. */
+/** What the app says of a space's mailbox, which it calls the server's copy. Pure. */
 import type { SyncStatus } from '../../replica/status.ts';
 import type { FileLeftOut, MailboxFailure, MailboxStatus } from '../../space/mailbox/mailbox.ts';
 import { promisesOf } from '../../space/mailbox/promises.ts';
@@ -6,16 +6,11 @@ import { onDevices, type PillWords, type Tone } from '../../ui/pill-words.ts';
 import { listOf } from '../../ui/quantities.ts';
 
 export const words = {
-  label: 'Use a mailbox',
-  question: 'Keep this space available while you’re away?',
-  byDefault:
-    'With a mailbox, people can open the link at any time. It’s switched on when you copy the link or close this, unless you choose No.',
-  yes: 'Yes',
-  no: 'No',
-  host: 'The server keeps your changes, encrypted, until the others pick them up. Its host sees addresses, times and sizes, but no words or names.',
+  label: 'Keep an encrypted copy on the server',
+  proposed: 'People can then open the link while you’re away.',
   onlyWhileOpen: 'They can open it only while you or another member has this space open.',
   lockRefused:
-    'The earlier mailbox had no room for the new key. Members who are away get it once they’re online with one of you.',
+    'The server had no room for the change of access. Members who are away get it once they’re online with one of you.',
   hasCopy: (who: string, count: number): string => `${who} ${count === 1 ? 'has' : 'have'} a copy.`,
   gettingCopy: (who: string, count: number): string => `${who} ${count === 1 ? 'is' : 'are'} getting a copy…`,
   noCopy: 'Nobody else has a copy yet.',
@@ -29,28 +24,37 @@ export const paused = {
 
 /** For the pill, and as a sentence. */
 const failures: Readonly<Record<MailboxFailure, readonly [short: string, sentence: string]>> = {
-  'mailbox-full': ['the mailbox is full', 'This space’s mailbox is full. Its host can raise the limit.'],
-  'address-full': [
-    'mailbox limit reached',
-    'Your network address has used up its share of the host’s room for mailboxes.',
+  'mailbox-full': [
+    'no room on the server',
+    'This space has used up its room on the server. The person who runs it can raise the limit.',
   ],
-  'host-full': ['the mailbox’s host is full', 'The host’s room for all mailboxes is used up.'],
-  rate: ['the mailbox is busy', 'The host limits how fast mailboxes are used. Trying again.'],
+  'address-full': ['server limit reached', 'People on your network have used up their room on the server.'],
+  'host-full': ['the server is full', 'The server has no room left.'],
+  rate: ['the server is busy', 'The server is busy. Trying again.'],
   'too-large': [
-    'too large for the mailbox',
+    'too large for the server',
     'The server, or a proxy in front of it, refuses an upload this large.',
   ],
-  disk: ['the mailbox can’t save', 'The host’s disk refuses to save. Trying again.'],
-  unreachable: ['the mailbox doesn’t answer', 'The mailbox doesn’t answer. Trying again.'],
-  'not-offered': ['the mailbox is gone', 'This server no longer offers mailboxes.'],
-  locked: ['not in the mailbox', 'This device doesn’t have the key of the new mailbox.'],
-  'unseen-lock': ['not in the mailbox', 'Access to this space is changing. Trying again.'],
-  malformed: ['the mailbox refuses', 'The server doesn’t understand this version’s uploads.'],
-  signature: ['the mailbox refuses', 'The server doesn’t accept this device’s signature.'],
-  'not-owner': ['the mailbox refuses', 'The server doesn’t accept this device’s signature.'],
+  disk: ['the server can’t save', 'The server can’t save right now. Trying again.'],
+  unreachable: ['the server doesn’t answer', 'The server doesn’t answer. Trying again.'],
+  'not-offered': ['not on the server', 'This server no longer keeps copies.'],
+  locked: ['not on the server', 'This device has no access to the server’s new copy.'],
+  'unseen-lock': ['not on the server', 'Access to this space is changing. Trying again.'],
+  malformed: ['the server refuses', 'The server doesn’t understand this version’s uploads.'],
+  signature: ['the server refuses', 'The server doesn’t accept this device’s signature.'],
+  'not-owner': ['the server refuses', 'The server doesn’t accept this device’s signature.'],
 };
 
-function troubleOf({ failure, localError }: MailboxStatus): readonly [short: string, sentence: string] {
+/** `isCutOff`: a link is switched off in the network view. The server would carry changes around the cut. */
+type ShownStatus = MailboxStatus & { readonly isCutOff?: boolean };
+
+function troubleOf({
+  failure,
+  localError,
+  isCutOff,
+}: ShownStatus): readonly [short: string, sentence: string] {
+  if (isCutOff === true && failure === 'unreachable')
+    return ['server copy paused', 'It’s paused until you switch the link back on in the network view.'];
   if (localError !== undefined)
     return ['an error on this device', `Something went wrong on this device (${localError}). Trying again.`];
   return failure === undefined ? ['', ''] : failures[failure];
@@ -78,46 +82,44 @@ function filesSentence(files: readonly FileLeftOut[]): string {
 }
 
 /** Of a mailbox that is on. */
-export function mailboxWords(status: MailboxStatus, isReader: boolean): MailboxWords {
+export function mailboxWords(status: ShownStatus, isReader: boolean): MailboxWords {
   const { isCurrent, isIncomplete, failure, filesLeftOut: files } = status;
   const [, trouble] = troubleOf(status);
   if (isCurrent && isIncomplete)
     return {
       tone: 'waiting',
       strong: 'Someone’s changes are missing.',
-      rest: 'The mailbox was full, or doesn’t have them. They arrive when their author is back and it has room, or when you’re online together. Yours are in the mailbox.',
+      rest: 'The server was full, or doesn’t have them. They arrive when their author is back and it has room, or when you’re online together. Yours are on the server.',
     };
   if (isCurrent && files.length > 0)
     return {
       tone: 'waiting',
-      strong: 'Documents are in the mailbox, but not every attached file is.',
+      strong: 'Documents are on the server, but not every attached file is.',
       rest: `${filesSentence(files)} ${trouble}`.trim(),
     };
   if (isCurrent)
     return {
       tone: 'safe',
-      strong: 'Everything is in the mailbox.',
-      rest: promisesOf(status).canClose
-        ? 'You can close this device: the others get it even while nobody is online.'
-        : trouble,
+      strong: 'Everything is on the server.',
+      rest: promisesOf(status).canClose ? 'You can close this device.' : trouble,
     };
   if (failure !== undefined)
     return {
       tone: 'waiting',
-      strong: 'Not everything is in the mailbox.',
+      strong: 'Not everything is on the server.',
       rest: `${trouble} Until then, others get the rest only while a member has this space open.`,
     };
   return isReader
     ? {
         tone: 'calm',
-        strong: 'The newest changes aren’t in the mailbox yet.',
+        strong: 'The newest changes aren’t on the server yet.',
         rest: 'Those who can edit put them there.',
       }
-    : { tone: 'calm', strong: 'Sending to the mailbox…', rest: 'Keep this tab open for a moment.' };
+    : { tone: 'calm', strong: 'Sending to the server…', rest: 'Keep this tab open for a moment.' };
 }
 
 /** The pill's words, with what the mailbox adds. It is no device, so the count of devices stays. */
-export function withMailbox(said: PillWords, { pill, copies }: SyncStatus, status: MailboxStatus): PillWords {
+export function withMailbox(said: PillWords, { pill, copies }: SyncStatus, status: ShownStatus): PillWords {
   const { isOn, isCurrent, isIncomplete, failure } = status;
   const isAtRest = ['kept', 'single'].includes(said.icon) || said.word === 'Nobody else online';
   if (!isOn || !isAtRest) return said;
@@ -127,13 +129,13 @@ export function withMailbox(said: PillWords, { pill, copies }: SyncStatus, statu
       icon: 'warning',
       tone: 'waiting',
       word: 'Saved',
-      detail: `${devices}; the mailbox is missing others’ changes`,
+      detail: `${devices}; the server is missing others’ changes`,
     };
   if (isCurrent)
-    return { icon: 'kept', tone: 'safe', word: 'Saved', detail: `${devices}, and in the mailbox` };
+    return { icon: 'kept', tone: 'safe', word: 'Saved', detail: `${devices}, and on the server` };
   if (failure !== undefined)
     return { icon: 'warning', tone: 'waiting', word: 'Saved', detail: `${devices}; ${troubleOf(status)[0]}` };
   return pill.type === 'together'
     ? said
-    : { icon: 'single', tone: 'calm', word: 'Saved', detail: `${devices}, not yet in the mailbox` };
+    : { icon: 'single', tone: 'calm', word: 'Saved', detail: `${devices}, not yet on the server` };
 }

@@ -1,4 +1,4 @@
-/** Under the link in Share: when a guest can open it, who has a copy, and the mailbox's switch. */
+/** Under the link in Share: when others can open it, who has a copy, and the mailbox's switch. */
 import { LitElement, css, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
@@ -16,7 +16,7 @@ import { mailboxWords, words, type MailboxWords } from './words.ts';
 const styles = css`
   :host {
     display: grid;
-    gap: 8px;
+    gap: 4px;
     margin-top: 12px;
     padding: 10px 12px;
     border: 1px solid var(--line);
@@ -34,17 +34,6 @@ const styles = css`
   }
   b {
     font-weight: 600;
-  }
-  .answers {
-    display: flex;
-    gap: 8px;
-  }
-  .switch {
-    padding-top: 4px;
-    border-top: 1px solid var(--line);
-  }
-  .switch p {
-    color: var(--ink-2);
   }
 `;
 
@@ -71,6 +60,8 @@ export class WsDelivery extends LitElement {
   @property({ attribute: false }) view: SessionView | undefined;
   /** The link that is shown, and how often Share was opened: after either changes, somebody is waiting. */
   @property({ attribute: false }) occasion = '';
+  /** The switch shows on, but nothing is uploaded yet, so the person can still switch it off. */
+  #isProposed = false;
   /** Not through `view`, which lags: "you can close this device" must end with the next change. */
   readonly #following = new Following<MailboxSession>(this, mailbox =>
     mailbox.subscribe(() => this.requestUpdate()),
@@ -78,66 +69,49 @@ export class WsDelivery extends LitElement {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (this.mailbox === undefined) return;
-    if (this.#following.follow(this.mailbox) || changed.has('occasion')) void this.mailbox.sync();
+    if (this.#following.follow(this.mailbox) || changed.has('occasion')) {
+      this.#isProposed = false;
+      void this.mailbox.sync();
+    }
+    if (this.mailbox.status.isOn) this.#isProposed = false;
+    else if (this.mailbox.isUndecided) this.#isProposed = true;
   }
 
-  /** Answers the question with yes, if it is on the screen. */
+  /** The link was taken or the dialog closed: what the switch shows takes effect. */
   takeDefault(): void {
-    if (this.renderRoot.querySelector('#question') !== null && this.mailbox?.isUndecided === true)
-      this.mailbox.setOn(true);
+    if (this.#isProposed) this.#choose(true);
+  }
+
+  #choose(isOn: boolean): void {
+    if (this.#isProposed && !isOn) this.mailbox?.decline();
+    else this.mailbox?.setOn(isOn);
+    this.#isProposed = false;
+    this.requestUpdate();
   }
 
   override render(): TemplateResult | typeof nothing {
     const { mailbox, view } = this;
     if (mailbox === undefined || view === undefined) return nothing;
-    const { status } = mailbox;
-    const { tone, strong, rest }: MailboxWords = status.isOn
-      ? mailboxWords(status, view.isReader)
-      : { tone: 'calm', strong: words.onlyWhileOpen, rest: copiesWords(view) };
-    const icon =
-      tone === 'safe'
-        ? icons.kept
-        : tone === 'waiting'
-          ? icons.warning
-          : status.isOn
-            ? icons.keeping
-            : icons.alone;
-    const canChoose = !view.isReader && (status.isOn || status.isOffered === true);
-    // The default answer removes the limit, so the question takes the place of that caveat.
-    const asks = canChoose && mailbox.isUndecided;
-    return html`<div class="state" role="status">
-        ${
-          asks
-            ? html`<p><b id="question">${words.question}</b> ${words.byDefault}</p>`
-            : html`<span class=${tone}>${icon}</span>
-                <p><b>${strong}</b> ${rest} ${status.isLockRefused ? words.lockRefused : ''}</p>`
-        }
-      </div>
-      ${asks ? this.#answers(mailbox) : nothing} ${canChoose ? this.#switch(mailbox) : nothing}`;
+    const { isOn, isOffered } = mailbox.status;
+    const lever = html`<ws-switch
+      labelled
+      label=${words.label}
+      .checked=${live(isOn || this.#isProposed)}
+      @change=${(event: Event) => this.#choose((event.currentTarget as WsSwitch).checked)}
+    ></ws-switch>`;
+    return html`${!view.isReader && (isOn || isOffered === true) ? lever : nothing}
+      <div class="state" role="status">${this.#isProposed ? words.proposed : stateOf(mailbox, view)}</div>`;
   }
+}
 
-  #answers(mailbox: MailboxSession): TemplateResult {
-    const decline = (): void => {
-      mailbox.decline();
-      this.requestUpdate();
-    };
-    return html`<div class="answers" role="group" aria-labelledby="question">
-      <button type="button" class="button primary" @click=${() => this.takeDefault()}>${words.yes}</button>
-      <button type="button" class="button" @click=${decline}>${words.no}</button>
-    </div>`;
-  }
-
-  #switch(mailbox: MailboxSession): TemplateResult {
-    return html`<div class="switch">
-      <ws-switch
-        labelled
-        label=${words.label}
-        .checked=${live(mailbox.status.isOn)}
-        @change=${(event: Event) => mailbox.setOn((event.currentTarget as WsSwitch).checked)}
-      ></ws-switch>
-      <p>${words.host}</p>
-    </div>`;
-  }
+function stateOf({ view: status }: MailboxSession, view: SessionView): TemplateResult {
+  const { tone, strong, rest }: MailboxWords = status.isOn
+    ? mailboxWords(status, view.isReader)
+    : { tone: 'calm', strong: words.onlyWhileOpen, rest: copiesWords(view) };
+  const calm = status.isOn ? icons.keeping : icons.alone;
+  const icon = { safe: icons.kept, waiting: icons.warning, broken: icons.warning, calm }[tone];
+  return html`<span class=${tone}>${icon}</span>
+    <p><b>${strong}</b> ${rest} ${status.isLockRefused ? words.lockRefused : ''}</p>`;
 }
 
 declare global {

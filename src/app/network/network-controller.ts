@@ -24,7 +24,7 @@ export interface NetworkSample {
   readonly histories: ReadonlyMap<ReplicaId, LinkHistory>;
 }
 
-type Source = Pick<SpaceSession, 'status' | 'network'>;
+type Source = Pick<SpaceSession, 'status' | 'shownStatus' | 'network'>;
 
 export class NetworkController implements ReactiveController {
   sample: NetworkSample | undefined;
@@ -60,7 +60,8 @@ export class NetworkController implements ReactiveController {
     const nowMs = performance.now();
     const seconds = Math.max(0.05, (nowMs - this.#sampledMs) / 1000);
     this.#sampledMs = nowMs;
-    const status = this.#source.status();
+    // Counted as in People, which may be open beside this view.
+    const status = this.#source.shownStatus?.() ?? this.#source.status();
     const reading = this.#source.network.read();
     const histories = new Map<ReplicaId, LinkHistory>();
     for (const { replicaId, state, phi } of status.peers) {

@@ -92,7 +92,7 @@ export class WsDoctor extends LitElement {
   }
 
   #steps(session: SpaceSession): readonly Step[] {
-    const status = session.status();
+    const status = session.shownStatus?.() ?? session.status();
     const people = session.people();
     const { links } = session.network.read();
     const nameOf = (id: ReplicaId): string =>

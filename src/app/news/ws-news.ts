@@ -22,11 +22,9 @@ import { styles } from './ws-news.styles.ts';
 import { showComingUp } from './ws-coming-up.ts';
 import { frameWords } from '../session/frame-words.ts';
 import { documentHref } from '../session/route.ts';
-import { isDrawnName } from '../people/first-profile.ts';
-import { askFor } from '../../ui/ask.ts';
-import { nameLengthMax } from '../../base/limits.ts';
 import { isWithdrawn, readGuests } from '../../guests/members/records.ts';
 import { examples } from '../documents/examples.ts';
+import { askName, needsName } from '../people/name-question.ts';
 
 export { newsOf };
 
@@ -59,7 +57,7 @@ export class WsNews extends LitElement {
       );
     ended.signal.addEventListener(
       'abort',
-      this.session.subscribe(() => (this.asksName = this.#needsName())),
+      this.session.subscribe(() => (this.asksName = needsName(this.session))),
     );
     const unsubscribe = news.subscribe(fresh => {
       this.requestUpdate();
@@ -83,7 +81,7 @@ export class WsNews extends LitElement {
   protected override willUpdate(): void {
     const { current, atHome, atSettings } = this.view;
     this.#following.follow(this.#news);
-    this.asksName = this.#needsName();
+    this.asksName = needsName(this.session);
     this.#news.show(atHome || atSettings ? undefined : current.documentId);
   }
 
@@ -116,24 +114,6 @@ export class WsNews extends LitElement {
     tell(this, 'place-chosen', { document, key, from, to: from, opens: true });
   }
 
-  #needsName(): boolean {
-    const { session } = this;
-    return (
-      !session.isReader &&
-      isDrawnName(session.profile().name) &&
-      session.met().size + session.people().length > 0
-    );
-  }
-  async #askName(): Promise<void> {
-    const { session } = this;
-    const form = await askFor(
-      words.nameQuestion(session.profile().name),
-      html`<label
-        >${words.name}<input name="name" required pattern=".*\\S.*" maxlength=${nameLengthMax}
-      /></label>`,
-    );
-    if (form) session.setProfile({ ...session.profile(), name: (form.get('name') as string).trim() });
-  }
   #showComingUp(): void {
     showComingUp(this.session, this.view.documents).then(
       chosen => chosen && this.#leave(chosen.document, chosen.key),
@@ -164,7 +144,7 @@ export class WsNews extends LitElement {
       >
         ${words.title} <span>${entries.length || nothing}</span>
       </button>
-      <button type="button" class="open" ?hidden=${!this.asksName} @click=${() => void this.#askName()}>
+      <button type="button" class="open" ?hidden=${!this.asksName} @click=${() => void askName(this.session)}>
         ${words.introduce}
       </button>
       <button

@@ -37,7 +37,7 @@ test('a colour that looks like another’s is changed, while there is a clearer 
 });
 
 test('a name that was drawn is known from one that was chosen', () => {
-  expect(firstProfile().name).toMatch(/^Guest \d+$/);
+  expect(firstProfile().name).toMatch(/^Member \d+$/);
   for (const name of [firstProfile().name, 'Cedar Shore']) expect(isDrawnName(name)).toBe(true);
   for (const name of ['Ana', 'Amber', 'Heather Hill', 'Linden Cove the third'])
     expect(isDrawnName(name)).toBe(false);

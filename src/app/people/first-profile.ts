@@ -1,18 +1,19 @@
-/** A newcomer is a numbered guest until they give a name, and gets a colour that others do not have. */
+/** A newcomer is a numbered member until they give a name, and gets a colour that others do not have. */
 import type { Profile } from '../../replica/peers/profile.ts';
 
 /** Earlier versions made up names, and stored profiles still have them. */
 const madeUp =
   /^(?:Amber|Birch|Cedar|Clover|Coral|Fern|Hazel|Heron|Iris|Juniper|Lark|Linden) (?:Brook|Cove|Dale|Field|Harbour|Hill|Lane|Meadow|Pier|Ridge|Shore|Wood)$/;
 
-export const isNumberedName = (name: string): boolean => /^Guest \d{3}$/.test(name);
+/** Up to 1.1, members were numbered as guests. */
+export const isNumberedName = (name: string): boolean => /^(?:Member|Guest) \d{3}$/.test(name);
 
 /** Nobody has chosen it, so the app asks for a name. */
 export const isDrawnName = (name: string): boolean => isNumberedName(name) || madeUp.test(name);
 
 export function firstProfile(): Profile {
   const [number = 0, hue = 0] = crypto.getRandomValues(new Uint16Array(2));
-  return { name: `Guest ${String(100 + (number % 900))}`, colour: 1 + (hue % hueDegrees.length) };
+  return { name: `Member ${String(100 + (number % 900))}`, colour: 1 + (hue % hueDegrees.length) };
 }
 
 /** Where the twelve hues stand on the colour wheel (ui/tokens.css). */

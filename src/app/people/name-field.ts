@@ -1,4 +1,4 @@
-/** The field for one's own name. It is empty until they choose one: nobody is a "Guest 905" to themselves. */
+/** The field for one's own name. It is empty until they choose one: nobody is a "Member 905" to themselves. */
 import { nameLengthMax } from '../../base/limits.ts';
 import { field } from '../../ui/field.ts';
 import type { SpaceSession } from '../session/space-session.ts';

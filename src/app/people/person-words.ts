@@ -3,13 +3,13 @@
 export const words = {
   same: {
     title: (name: string): string => `Is ${name}’s device yours, too?`,
-    confirmed: 'Yes. Both devices are yours.',
+    confirmed: 'Both devices are yours now.',
     about:
       'Then you can cancel on one device what you booked on the other. If one can remove people, both can.',
-    next: 'Now open Peerloom on that device and press Yes.',
+    next: 'Now open Peerloom on that device and confirm it there.',
     close: 'Close',
-    no: 'No',
-    yes: 'Yes, it’s mine',
+    no: 'Cancel',
+    yes: 'Add it to my devices',
   },
   lost: {
     title: 'Is that device lost?',
@@ -17,7 +17,7 @@ export const words = {
     about: (name: string | undefined): string =>
       `Then it no longer counts as ${name ?? 'yours'}${name === undefined ? '' : '’s'}. Anyone who has the device can still read this space until it is removed, which is the next step.`,
     keep: 'Keep it',
-    yes: 'Yes, it’s lost',
+    yes: 'Mark it as lost',
   },
   release: {
     title: (place: string): string => `Release ${place}?`,
@@ -32,8 +32,8 @@ export const words = {
   asked: {
     label: 'Is this you, too?',
     /** After the name of the device. */
-    says: 'asks from another device: Are you the same person? If so, you can cancel on one device what you booked on the other. If one can remove people, both can.',
-    no: 'No',
-    yes: 'Yes, that’s me',
+    says: 'asks from another device: Are you the same person? If so, both devices share your bookings and admin rights.',
+    no: 'Keep them separate',
+    yes: 'Add it to my devices',
   },
 } as const;

@@ -16,7 +16,7 @@ export const words = {
   followOne: (name: string): string => `Follow ${name}`,
   makeAdmin: 'Make an admin…',
   admin: 'Admin ·',
-  isMe: 'This is me too…',
+  isMe: 'This is my other device…',
   isLost: 'This device is lost…',
   looking: 'Looking for the others…',
   alone: 'Just you so far. Send someone the link to write together.',

@@ -50,10 +50,10 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     await open();
     await expect.element(page.getByRole('region', { name: 'Is this you, too?' })).toBeVisible();
     expect(await faultsInTheme(scheme)).toEqual([]);
-    await choose('Bo', 'This is me too…');
+    await choose('Bo', 'This is my other device…');
     await expect.element(page.getByRole('dialog')).toBeVisible();
     expect(await faultsInTheme(scheme)).toEqual([]);
-    await page.getByRole('button', { name: 'No', exact: true }).first().click();
+    await page.getByRole('button', { name: 'Cancel', exact: true }).first().click();
     await choose('Ana', 'This device is lost…');
     await expect.element(page.getByRole('dialog', { name: 'Is that device lost?' })).toBeVisible();
     expect(await faultsInTheme(scheme)).toEqual([]);
@@ -69,7 +69,7 @@ test(
     await open();
     (people().getByRole('button', { name: 'Ana: more' }).element() as HTMLElement).focus();
     await userEvent.keyboard('{Enter}');
-    await expect.element(page.getByRole('menuitem', { name: 'This is me too…' })).toBeVisible();
+    await expect.element(page.getByRole('menuitem', { name: 'This is my other device…' })).toBeVisible();
     await userEvent.keyboard('{Enter}');
     const dialog = page.getByRole('dialog', { name: 'Is Ana’s device yours, too?' });
     await expect
@@ -77,13 +77,13 @@ test(
       .toHaveTextContent('Then you can cancel on one device what you booked on the other.');
     await userEvent.keyboard('{Escape}');
     expect(persons.said).toEqual([]);
-    await choose('Ana', 'This is me too…');
-    await page.getByRole('button', { name: 'Yes, it’s mine' }).click();
+    await choose('Ana', 'This is my other device…');
+    await page.getByRole('button', { name: 'Add it to my devices' }).click();
     await expect.element(dialog.getByRole('status')).toBeVisible();
     expect(persons.said).toEqual(['ask 1']);
     persons.ours = [device(0), device(1)];
     session.group.show(session.group.current!);
-    await expect.element(dialog.getByRole('status')).toHaveTextContent('Yes. Both devices are yours.');
+    await expect.element(dialog.getByRole('status')).toHaveTextContent('Both devices are yours now.');
   },
 );
 
@@ -92,7 +92,7 @@ test('what another device asks stands at the edge until it is answered', async (
   await open();
   const asked = page.getByRole('region', { name: 'Is this you, too?' });
   await expect.element(asked).toHaveTextContent('Bo asks from another device: Are you the same person?');
-  await asked.getByRole('button', { name: 'Yes, that’s me' }).click();
+  await asked.getByRole('button', { name: 'Add it to my devices' }).click();
   await expect.element(asked).not.toBeInTheDocument();
   expect(persons.said).toEqual(['yes']);
 });
@@ -105,7 +105,7 @@ test('a person with two devices is one in the list, and a lost one of ours is ta
   expect(named('Ana').elements()).toHaveLength(0);
   expect(named('Another device').elements()).toHaveLength(2);
   await choose('Ana', 'This device is lost…');
-  await page.getByRole('button', { name: 'Yes, it’s lost' }).click();
+  await page.getByRole('button', { name: 'Mark it as lost' }).click();
   await expect.poll(() => persons.said).toEqual(['lost 1']);
   show();
   await expect.element(named('Ana')).toBeVisible();

@@ -1,5 +1,5 @@
 /** "Bring my spaces here": takes a recovery code, or the link from *Add a device*. */
-import { html } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { errorMessage } from '../../base/errors.ts';
 import { cleanName } from '../../replica/peers/profile.ts';
 import { pointersIn } from '../../space/backup/backup-with-locks.ts';
@@ -15,6 +15,7 @@ import { setRestored } from '../session/restored.ts';
 import { type OpenSpace, applyRecord } from './open-spaces.ts';
 import { type Task, type TaskContext, addHref, appAddress, confirmOwnBrowser, joinWith } from './tasks.ts';
 import { words } from './words.ts';
+import { lostHref } from '../session/route.ts';
 
 const textOf = (form: FormData): string => {
   const text = form.get('code');
@@ -39,8 +40,20 @@ export const bringSpaces: Task = async context => {
 
   const notes =
     parsed.address === '' || parsed.address === appAddress() ? [] : [words.bring.elsewhere(parsed.address)];
-  const say = (text: string): void => show(words.bring.question.title, [text, ...notes].join(' '));
-  say(words.bring.searching);
+  let progress: string = words.bring.searching;
+  // The old device can be removed only from spaces that are here.
+  let question: 'too-early' | 'open' | 'answered' = 'too-early';
+  const keepOldDevice = (): void => {
+    question = 'answered';
+    draw();
+  };
+  const draw = (): void =>
+    show(
+      words.bring.question.title,
+      html`<p>${[progress, ...notes].join(' ')}</p>
+        ${question === 'open' ? oldDeviceQuestion(keepOldDevice) : nothing}`,
+    );
+  draw();
   const file = form.get('backup');
   const backup =
     file instanceof File && file.name !== '' ? new Uint8Array(await file.arrayBuffer()) : undefined;
@@ -59,7 +72,11 @@ export const bringSpaces: Task = async context => {
     },
     confirm: (first, name) =>
       ask(words.bring.newRoot(cleanName(first.name), name || words.unnamed, first.batch.stamp.wallMs)),
-    report: (pointer, state) => arrived(context, code, pointer, state),
+    report: async (pointer, state) => {
+      await arrived(context, code, pointer, state);
+      if (state.type === 'here' && question === 'too-early') question = 'open';
+      draw();
+    },
   });
   let hasAny = opened !== undefined;
   take(opened === undefined ? [] : [opened]);
@@ -68,12 +85,22 @@ export const bringSpaces: Task = async context => {
     code,
     (pointers, servers) => {
       hasAny ||= pointers.length > 0;
-      say(hasAny && servers !== 'unreachable' ? words.bring.searching : words.bring.nothing[servers]);
+      progress = hasAny && servers !== 'unreachable' ? words.bring.searching : words.bring.nothing[servers];
+      draw();
       take(pointers);
     },
     signal,
   );
 };
+
+function oldDeviceQuestion(keep: () => void): TemplateResult {
+  const { title, about, no, yes } = words.bring.oldDevice;
+  return html`<p><b>${title}</b> ${about}</p>
+    <div class="actions">
+      <button type="button" class="button primary" @click=${() => (location.hash = lostHref)}>${yes}</button>
+      <button type="button" class="button" @click=${keep}>${no}</button>
+    </div>`;
+}
 
 async function arrived(
   { session, spaces, person, report }: TaskContext,

@@ -23,7 +23,7 @@ export const words = {
       'The documents are safe, but you may come back as a stranger.',
       'Without a recovery code or another device of your own, you need a link, and your bookings and rights stay behind.',
     ],
-    safe: ['You would get this space back.', 'Attached files say for themselves whether they’re safe.'],
+    safe: ['You would get this space back.', 'For attached files, check Files.'],
   },
   next: {
     title: 'Next step:',
@@ -38,18 +38,18 @@ export const words = {
     copies: (all: number, current: number): string =>
       all === 0 ? 'None' : `${countOf(all, 'device')}; ${String(current)} known to have everything`,
     own: 'Your other devices',
-    mailbox: 'Mailbox',
-    vault: 'Vault',
-    alwaysOn: 'Always-on copy',
+    mailbox: 'On the server',
+    vault: 'Backup on another computer',
+    alwaysOn: 'Unattended computer',
     code: 'Recovery code',
-    fingerprint: 'Its fingerprint',
+    fingerprint: 'Recovery code’s fingerprint',
     none: 'None',
     off: 'Off',
     current: 'Has every change',
     behind: 'Not known to have every change',
   },
   actions: {
-    mailbox: 'Keep it in a mailbox',
+    mailbox: 'Keep a copy on the server',
     code: 'Make a recovery code',
     replace: 'Replace the recovery code…',
     add: 'Add a device…',
@@ -61,26 +61,27 @@ export const words = {
     title: 'What if you lose this device?',
     about: 'A recovery code brings back your spaces, bookings and rights.',
     no: 'No thanks',
-    yes: 'Show me',
+    yes: 'Set up recovery',
   },
   newCode: {
     title: (device: string): string => `A recovery code was made on your ${device}.`,
     about: (fingerprint: string): string =>
-      `Was that you? Check that the line “Fingerprint” on your printout says ${fingerprint.replaceAll(' ', '\u00a0')}. If so, the code can bring back this device’s spaces too.`,
-    no: 'That wasn’t me',
-    yes: 'Yes, use it',
+      `If that was you, your printout says “Fingerprint: ${fingerprint.replaceAll(' ', '\u00a0')}”.`,
+    details: 'Once you accept it, the code can bring back this device’s spaces too.',
+    no: 'Report a lost device…',
+    yes: 'Use this code',
   },
   stillIn: {
     title: (device: string): string => `Your lost ${device} is still in this space.`,
-    about: 'Until you remove it, whoever has it can read and change everything here.',
-    yes: 'Remove it…',
+    about: 'Until you remove it, anyone who has it can read and change everything here.',
+    yes: 'Remove the lost device…',
   },
   inUse: {
     title: 'This browser is already in use',
     text: (name: string, spaces: readonly string[]): string =>
-      `It has ${spaces.length === 0 ? 'the settings' : listOf([...spaces.slice(0, 3).map(one => `“${one}”`), ...(spaces.length > 3 ? ['more'] : [])])} under the name ${name}. If you go on, it becomes yours: it gets your name, and your recovery code opens its spaces too. On someone else’s device, cancel and use a private window.`,
+      `It has ${spaces.length === 0 ? 'the settings' : listOf([...spaces.slice(0, 3).map(one => `“${one}”`), ...(spaces.length > 3 ? ['more'] : [])])} under the name ${name}. If you continue, it becomes yours: it gets your name, and your recovery code opens its spaces too. On someone else’s device, cancel and use a private window.`,
     no: 'Cancel',
-    yes: 'It’s all mine, go on',
+    yes: 'Make this browser mine',
   },
   lost: {
     title: 'I lost a device',
@@ -99,9 +100,9 @@ export const words = {
         : `Your ${label}, in ${listOf(seen.map(({ name }) => `“${name}”`))}. Added ${dayOf(Math.min(...seen.map(one => one.firstMs)))}, last used ${whenOf(Math.max(...seen.map(one => one.lastMs)), Date.now())}`,
     check: {
       title: 'Do you recognize these?',
-      text: 'Whoever has your lost device could have added them. Only what you choose here stays.',
+      text: 'Anyone with your lost device could have added them. Only what you choose here stays.',
       no: 'Cancel',
-      yes: 'Continue',
+      yes: 'Keep only these',
     },
     paired: 'Devices that act as you. Tick those that you have.',
     guests: 'People who joined lately. Untick any you don’t know.',
@@ -122,7 +123,7 @@ export const words = {
       offered:
         'Still in: an admin has already reported it. Open that space and answer, then choose “I lost a device” again.',
       unable: 'Still in: this device can’t edit there. Ask an admin yourself.',
-      unsent: 'Not yet: waiting for the mailbox, or for a member to come online.',
+      unsent: 'Not yet: waiting for the server, or for a member to come online.',
       asked: 'Still in until an admin removes it. They’re asked when they next open the space.',
       spreading: 'Removed. Some members have yet to hear of it, or to agree.',
       out: 'Removed for everyone.',
@@ -131,8 +132,8 @@ export const words = {
   },
   number: {
     title: (number: string): string => `Do both devices show ${number.slice(0, 3)} ${number.slice(3)}?`,
-    no: 'No',
-    yes: 'Yes, both are mine',
+    no: 'Cancel',
+    yes: 'Connect my two devices',
   },
   add: {
     title: 'Add a device',
@@ -140,7 +141,7 @@ export const words = {
       title: 'Which spaces should it get?',
       text: 'The new device will be you in these, with your bookings and your rights.',
       no: 'Cancel',
-      yes: 'Continue',
+      yes: 'Show the link',
     },
     scan: 'Scan this with the new device, or paste the link there under Settings → Bring my spaces here. It works once, while this is open.',
     qr: 'Code for the new device',
@@ -152,9 +153,10 @@ export const words = {
   join: {
     title: 'Add this device',
     waiting: 'Waiting for your other device. The link works only while it’s shown there, and only once.',
-    confirm: 'Say yes only if the other device is yours and in front of you. Each can then act as the other.',
+    confirm:
+      'Connect them only if the other device is yours and in front of you. Each can then act as the other.',
     receiving: 'Keep both devices open until the spaces are here.',
-    done: 'This device is you now. Open a space:',
+    done: 'This device is added. Open a space:',
   },
   code: {
     title: 'Your recovery code',
@@ -185,10 +187,10 @@ export const words = {
     coverage: (reach: Reach, untilMs: number | undefined, hasOthers: boolean): string => {
       if (reach === 'nowhere') return 'Doesn’t cover this space now';
       if (untilMs !== undefined)
-        return `Brings it back from the mailbox until ${dateOf(untilMs)}. Each visit by a member extends that`;
+        return `Brings it back from the server until ${dateOf(untilMs)}. Each visit by a member extends that`;
       return hasOthers
         ? 'Brings it back while a member who has your changes is online'
-        : 'Needs a mailbox, another device or a new backup to bring it back from';
+        : 'Needs a copy on the server, another device or a new backup to bring it back from';
     },
   },
   bring: {
@@ -196,7 +198,13 @@ export const words = {
       title: 'Bring my spaces here',
       text: 'Enter your recovery code, or paste the link from “Add a device” on your other device.',
       no: 'Cancel',
-      yes: 'Continue',
+      yes: 'Find my spaces',
+    },
+    oldDevice: {
+      title: 'Did you lose your old device?',
+      about: 'Until you remove it, anyone who has it can read and change your spaces.',
+      no: 'Keep my old device',
+      yes: 'Remove my lost device…',
     },
     field: 'Recovery code or link',
     file: 'Backup file, if you have one',
@@ -215,9 +223,9 @@ export const words = {
     },
     newRoot: (who: string, space: string, wallMs: number) => ({
       title: `Is ${who} now in charge of “${space}”?`,
-      text: `Someone called ${who} took over as its admin on ${dateOf(wallMs)}. Any former member could claim that under any name, so ask ${who} first. If you go along, that person gets what you write there. If you’re not sure, choose No, and enter your code again later.`,
-      no: 'No',
-      yes: 'Go along',
+      text: `Someone called ${who} took over as its admin on ${dateOf(wallMs)}. Any former member could claim that under any name, so ask ${who} first. If you accept, that person gets what you write there. If you’re not sure, skip this space, and enter your code again later.`,
+      no: 'Skip this space',
+      yes: `Accept ${who} as admin`,
     }),
     elsewhere: (address: string): string => `This code was made at ${address}, so try it there too.`,
   },
@@ -232,7 +240,7 @@ export const words = {
           : `${String(count)} changes in Review aren’t settled`,
       text: 'Erasing empties Review. Of competing versions only the first stays, and words from deleted rows are lost.',
       no: 'Settle them first',
-      yes: 'Continue anyway',
+      yes: 'Discard the other versions',
     }),
     settleFirst: 'Nothing was erased. Close Settings, and pick in Review.',
     question: {
@@ -248,15 +256,15 @@ export const words = {
       ],
       [
         'Members stay,',
-        'and keep what they write while away. All links end, so readers and guests who aren’t in People yet need a new one.',
+        'and keep what they write while away. All links end, so readers, and anyone who isn’t in People yet, need a new one.',
       ],
       [
         'Not erased:',
-        'backups, vaults, exports, readers’ copies, removed devices, and traces that an expert could recover from a disk or a browser’s files.',
+        'backups, exports, readers’ copies, removed devices, and traces that an expert could recover from a disk or a browser’s files.',
       ],
       [
         'Members who are away',
-        'keep the history, also in the mailbox, until they return. What they retype, rename or copy meanwhile stays.',
+        'keep the history, also on the server, until they return. What they retype, rename or copy meanwhile stays.',
       ],
       ['If it was a password,', 'change it too.'],
     ],
@@ -280,12 +288,12 @@ export const words = {
     sending: 'Sending…',
     sent: 'On both devices',
     noLink: 'Left out: this device has no working link for it',
-    arriving: 'Waiting for its mailbox or a device that has it…',
+    arriving: 'Waiting for the server or a device that has it…',
     here: 'Saved on this device',
     ended:
       'This code no longer opens it: it was replaced, or removed with its device. Ask a member for a link',
-    declined: 'Left out, since you didn’t go along',
-    copy: 'Saved as it was before access last changed. Open it to go on',
+    declined: 'Skipped, since you didn’t accept its new admin',
+    copy: 'Saved as it was before access last changed. Open it to see what you can do',
     registering: 'Adding the code…',
   },
 } as const;

@@ -8,6 +8,7 @@ import { styles } from '../locks/ws-locks.styles.ts';
 import type { StorageSession } from '../session/storage-session.ts';
 import { storageWords as words } from '../settings/words.ts';
 import { setUrgency } from '../status/urgency.ts';
+import { noticeText } from '../status/notice-text.ts';
 
 @customElement('ws-compaction-offer')
 class WsCompactionOffer extends LitElement {
@@ -35,10 +36,8 @@ class WsCompactionOffer extends LitElement {
     return html`<section aria-label=${words.compact}>
       ${icons.disk}
       <div class="says">
-        <p>
-          <b>${words.longHistory}</b> ${words.compactOffer(this.storage?.compaction?.()?.signatureBytes ?? 0)}
-          <span role="alert">${this.failure}</span>
-        </p>
+        ${noticeText([words.longHistory, words.compactCaution, words.compactOffer(this.storage?.compaction?.()?.signatureBytes ?? 0)])}
+        <p role="alert">${this.failure}</p>
       </div>
       <div class="buttons">
         <button type="button" class="button" @click=${() => this.#answer(false)}>${words.keepAsItIs}</button>

@@ -5,11 +5,13 @@ import { base } from '../../ui/base.styles.ts';
 import { lockIcon } from '../locks/icons.ts';
 import { styles } from '../locks/ws-locks.styles.ts';
 import { setUrgency, type Urgency } from '../status/urgency.ts';
+import { noticeText } from '../status/notice-text.ts';
 
 export interface Notice {
   readonly urgency: Urgency;
   readonly title: string;
   readonly about: string;
+  readonly details?: string;
   readonly no?: string;
   readonly yes: string;
   answered(isYes: boolean): void;
@@ -28,16 +30,14 @@ class WsNotice extends LitElement {
   override render(): TemplateResult | undefined {
     const { notice } = this;
     if (notice === undefined) return undefined;
-    const { title, about, no, yes } = notice;
+    const { title, about, details = '', no, yes } = notice;
     const answer = (isYes: boolean) => (): void => {
       this.notice = undefined;
       notice.answered(isYes);
     };
     return html`<section aria-label=${title}>
       ${lockIcon}
-      <div class="says">
-        <p><b>${title}</b> ${about}</p>
-      </div>
+      <div class="says">${noticeText([title, about, details])}</div>
       <div class="buttons">
         ${no && html`<button type="button" class="button" @click=${answer(false)}>${no}</button>`}
         <button type="button" class="button primary" @click=${answer(true)}>${yes}</button>

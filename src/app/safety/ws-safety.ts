@@ -55,11 +55,6 @@ const styles = css`
   .actions .break {
     flex-basis: 100%;
   }
-  summary {
-    padding: 11px 0;
-    color: var(--ink-2);
-    cursor: pointer;
-  }
   dialog p + p {
     margin-top: 8px;
   }
@@ -246,12 +241,9 @@ export class WsSafety extends LitElement {
         ),
       ],
       [facts.vault, stateOf(hasVault, isInVault)],
+      ...(key ? [[facts.fingerprint, fingerprintOf(key)]] : []),
     ];
-    const code = key &&
-      runtime && [
-        [facts.code, coverageOf({ runtime, mailbox: session.mailbox }, key)],
-        [facts.fingerprint, fingerprintOf(key)],
-      ];
+    const code = key && runtime && [[facts.code, coverageOf({ runtime, mailbox: session.mailbox }, key)]];
     const [strong, rest] = words.verdict[verdict];
     return html`<p><b class=${verdict === 'safe' ? 'safe' : 'waiting'}>${strong}</b> ${rest}</p>
       ${code && factList(code)} ${next && html`<p><b>${words.next.title}</b> ${words.next[next]}</p>`}

@@ -6,6 +6,8 @@ import type { PillWords, Tone } from '../../ui/pill-words.ts';
 
 /** With its words, so that the first page need not carry them. */
 export interface MailboxView extends MailboxStatus, Promises {
+  /** A link is switched off in the network view, which also pauses the mailbox. */
+  readonly isCutOff: boolean;
   readonly evidence: { readonly tone: Tone; readonly sentence: string };
   pill(said: PillWords, status: SyncStatus): PillWords;
 }

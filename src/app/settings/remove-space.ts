@@ -10,7 +10,7 @@ import { withdrawClaims } from '../../space/files/withdraw-claims.ts';
 
 const words = {
   title: 'Remove this space from this device?',
-  last: 'This is the last copy that this device knows of: no other device has had this space. Without a backup or a vault, everything in it is gone for good.',
+  last: 'This is the last copy that this device knows of: no other device has had this space. Without a backup, everything in it is gone for good.',
   unsent: (changes: number): string =>
     `${changesOf(changes)} made here reached no other device, and will be lost.`,
   files: (names: readonly string[]): string => `No other device has ${listOf(names)}, which will be lost.`,
@@ -20,7 +20,7 @@ const words = {
   decides: 'This device confirms bookings. Without it, new ones may have to wait until another takes over.',
   staysTitle: 'The server still has this space',
   stays:
-    'Its mailbox couldn’t be emptied: the server doesn’t answer, or another device uses it too. Anyone with the link can open the space until the mailbox expires.',
+    'Its copy couldn’t be deleted: the server doesn’t answer, or another device uses it too. Anyone with the link can open the space until that copy expires.',
   otherTabs: 'This space is open in another tab. Close that tab first.',
   no: 'Keep it',
 } as const;

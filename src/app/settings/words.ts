@@ -12,7 +12,7 @@ export const words = {
   themes: { system: 'System', light: 'Light', dark: 'Dark' },
   safety: 'What if I lose this device?',
   backup: 'Backup',
-  vault: 'Vault',
+  vault: 'Backup on another computer (vault)',
   history: 'History',
   advanced: 'Advanced',
 
@@ -36,11 +36,11 @@ export const words = {
 
   about: 'About · Known limits',
   aboutApp:
-    'Your space is stored on your devices and on those of the people you share with. A small server delivers the app, helps browsers find each other, and may hold an encrypted mailbox. It can’t read the space, unless someone gives its host the link.',
+    'Your space is stored on your devices and on those of the people you share with. A small server delivers the app, helps browsers find each other, and may keep an encrypted copy. The person who runs it sees network addresses, times and sizes, but no words or names, unless someone gives them the link.',
   limits: [
-    'If every device of a space is lost, only a backup, a vault or its mailbox can bring it back.',
-    'Two people who are never online together need a mailbox, a third device or a file, to exchange changes.',
-    'Bookings wait while the devices that confirm them are offline. To have them confirmed at any time, run an always-on copy: peerloom --keep LINK, with the link from Share.',
+    'If every device of a space is lost, only a backup or the server’s copy can bring it back.',
+    'Two people who are never online together need the server’s copy, a third device or a file, to exchange changes.',
+    'Bookings wait while the devices that confirm them are offline. To have them confirmed at any time, run peerloom --keep LINK on a computer that stays on, with the link from Share.',
     'People you remove keep the copy they have. Only an admin can remove them without asking the others.',
     'Deleted text stays in the history of every copy, until an admin erases the history.',
     'Up to 64 browsers can be online in one space. A page can take in up to 4 million characters.',
@@ -57,6 +57,7 @@ export const storageWords = {
     'The browser may clear it',
     'when space runs low. A private window forgets everything when you close it.',
   ],
+  more: 'Storage and more',
   meter: 'Storage used',
   usedOf: (used: number, all: number): string => `${bytesOf(used)} of ${bytesOf(all)}`,
   ask: 'Ask the browser to keep it',
@@ -67,6 +68,7 @@ export const storageWords = {
     `Compacting saves about ${bytesOf(bytes)} on every device. All history stays. Anyone on an older version of Peerloom will have to update, and you can’t undo it.`,
   compact: 'Compact this space',
   longHistory: 'This space has a long history.',
+  compactCaution: 'Compacting saves room, but can’t be undone, and older apps must update.',
   keepAsItIs: 'Keep as it is',
   compactNow: 'Compact',
   compacted: 'Compacted. The other devices follow when they next sync.',
@@ -109,7 +111,7 @@ Anyone who has this link can ${isReader ? 'read everything in the space, and cha
   failed: (reason: string): string => `That didn’t work: ${reason}.`,
   carry: 'Files for people you never meet online. Send them in a message or on a USB stick:',
   forPerson: (name: string, lacks: number | undefined): string =>
-    lacks === undefined ? `For ${name}` : `For ${name}, ${changesOf(lacks)}`,
+    lacks === undefined ? `Save a file for ${name}` : `Save a file for ${name}, ${changesOf(lacks)}`,
 } as const;
 
 /** What became of a file. */

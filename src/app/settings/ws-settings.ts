@@ -1,6 +1,6 @@
 /**
  * Settings: one's name and colour, the theme, storage and backup. What few people look for is folded
- * away: the network, the vault, the keys, and what this app is and is not.
+ * away: erasing history, the network, the vault, the keys, and what this app is and is not.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -154,15 +154,15 @@ export class WsSettings extends LitElement {
           <ws-storage .session=${session}></ws-storage>
         </section>
       </section>
-      <section aria-labelledby="history">
-        <h3 id="history">${words.history}</h3>
-        <ws-erase .session=${session}></ws-erase>
-      </section>
       <details
         .open=${this.isOpen}
         @toggle=${(event: Event) => (this.isOpen = (event.currentTarget as HTMLDetailsElement).open)}
       >
         <summary>${words.advanced}</summary>
+        <section aria-labelledby="history">
+          <h3 id="history">${words.history}</h3>
+          <ws-erase .session=${session}></ws-erase>
+        </section>
         ${this.#network(view)}
         <section aria-labelledby="vault">
           <h3 id="vault">${words.vault}</h3>

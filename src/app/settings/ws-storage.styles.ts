@@ -10,6 +10,11 @@ export const styles = css`
     margin: 8px 0;
     text-wrap: pretty;
   }
+  summary {
+    padding: 11px 0;
+    color: var(--ink-2);
+    cursor: pointer;
+  }
   b {
     font-weight: 600;
   }

@@ -8,10 +8,11 @@ import './ws-storage.ts';
 
 let element: WsStorage;
 
-beforeEach(() => {
+beforeEach(async () => {
   element = document.createElement('ws-storage');
   element.session = new PlainSession('words');
   document.body.append(element);
+  await page.getByText('Storage and more').click();
 });
 afterEach(() => {
   element.remove();

@@ -22,6 +22,8 @@ import { storageWords as words, takenSentence } from './words.ts';
 import { styles } from './ws-storage.styles.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { isSafariTab } from '../session/safari.ts';
+import { nameOfDevice } from '../people/device-name.ts';
+import { deviceLabel } from '../locks/names.ts';
 
 type NameOf = (space: string, day: string) => string;
 
@@ -118,7 +120,6 @@ export class WsStorage extends LitElement {
         ${words.used(usedBytes, quotaBytes)}
         <b class=${isProtected ? 'safe' : 'waiting'}>${strong}</b> ${rest}
       </p>
-      ${isProtected || !isSafariTab() ? nothing : html`<p>${words.sevenDays}</p>`}
       <meter
         aria-label=${words.meter}
         min="0"
@@ -148,11 +149,13 @@ export class WsStorage extends LitElement {
   #carried(session: SpaceSession): TemplateResult | typeof nothing {
     const lacking = session.status().devices.filter(({ lacks }) => lacks !== 0);
     if (lacking.length === 0) return nothing;
-    const met = session.met();
+    const names = lacking.map(({ deviceId }) => nameOf(nameOfDevice(session, deviceId) ?? ''));
     return html`<p class="quiet">${words.carry}</p>
       <ul>
-        ${lacking.map(({ deviceId, lacks }) => {
-          const name = nameOf(met.get(deviceId)?.profile.name ?? '');
+        ${lacking.map(({ deviceId, lacks }, at) => {
+          const owner = names[at] ?? '';
+          const isShared = names.indexOf(owner) !== names.lastIndexOf(owner);
+          const name = isShared ? `${owner} (${deviceLabel(undefined, deviceId)})` : owner;
           return html`<li>
             <button
               type="button"
@@ -191,7 +194,7 @@ export class WsStorage extends LitElement {
             </p>`
           : nothing
       }
-      ${reading === undefined ? nothing : this.#safety(reading)}
+      ${reading?.isProtected === false && isSafariTab() ? html`<p>${words.sevenDays}</p>` : nothing}
       <div class="actions">
         <button
           type="button"
@@ -221,7 +224,10 @@ export class WsStorage extends LitElement {
       <p class="said" role="status">${this.progress === undefined ? this.said : words.writing}</p>
       ${this.#linkOf(session)}
       <p class="quiet">${words.aboutBackup}</p>
-      ${this.#carried(session)} ${this.#compaction(session)}
+      <details>
+        <summary>${words.more}</summary>
+        ${reading && this.#safety(reading)} ${this.#carried(session)} ${this.#compaction(session)}
+      </details>
       <div class="actions">
         <button type="button" class="button" @click=${() => void this.#remove(session)}>
           ${words.remove}

@@ -82,7 +82,7 @@ export function joiningSteps(
 export function mailboxSteps(have: number, isDone: boolean): readonly JoiningStep[] {
   return [
     { key: 'server', state: 'done', title: 'Reached the server' },
-    { key: 'reached', state: 'done', title: 'Opened the space’s mailbox' },
+    { key: 'reached', state: 'done', title: 'Opened the server’s copy' },
     isDone
       ? { key: 'changes', state: 'done', title: `Received and verified ${changesOf(have)}` }
       : { key: 'changes', state: 'now', title: `Receiving: ${changesOf(have)} here` },

@@ -1,7 +1,11 @@
 import { css } from 'lit';
 
 export const styles = css`
+  .for-guests {
+    margin-top: 16px;
+  }
   .head + .for-guests {
+    margin-top: 0;
     margin-bottom: 16px;
     padding-bottom: 16px;
     border-bottom: 1px solid var(--line);

@@ -39,3 +39,13 @@ test('the number of copies is the pill’s, and each device that lacks something
   });
   expect(evidence(seen(status(onlyHere)))[0]?.label).toBe('Only on this device so far.');
 });
+
+test('a space with a copy on the server is not said to be only on this device', () => {
+  const mailbox = { isOn: true, evidence: { tone: 'safe', sentence: '' } } as Seen['mailbox'];
+  const shown = evidence(seen(status(onlyHere), { mailbox })).filter(({ isDetail }) => isDetail !== true);
+  expect(shown.map(({ label }) => label)).toEqual([
+    'No other device has joined yet.',
+    'Encrypted copy',
+    'Network',
+  ]);
+});

@@ -1,7 +1,7 @@
 /** What the pill rests on, one line for each thing. Pure. */
 import { assertNever } from '../../base/assert.ts';
 import type { Verification } from '../../replica/disk/snapshot-proof.ts';
-import type { Keeping, SyncStatus } from '../../replica/status.ts';
+import type { SyncStatus } from '../../replica/status.ts';
 import { behindWords, copiesWords, protectedWords } from './copy-words.ts';
 import type { IconName } from '../../ui/all-icons.ts';
 import type { SessionView } from '../session/session-controller.ts';
@@ -16,6 +16,8 @@ export interface Evidence {
   readonly tone: Tone;
   readonly label: string;
   readonly sentence: string;
+  /** All is well with it, so it is folded away. */
+  readonly isDetail?: boolean;
 }
 
 type Seen = Pick<SessionView, 'calm' | 'networkSwitch' | 'devices' | 'isProtected' | 'missing'> &
@@ -26,18 +28,27 @@ export function evidence(view: Seen): readonly Evidence[] {
   return [
     copiesEvidence(view),
     ...(mailbox?.isOn === true
-      ? [{ key: 'mailbox', icon: 'signaling', label: 'Mailbox', ...mailbox.evidence } as const]
+      ? [{ key: 'mailbox', icon: 'signaling', label: 'Encrypted copy', ...mailbox.evidence } as const]
       : []),
-    diskEvidence(calm.keeping, view.isProtected, isReader),
+    { ...diskEvidence(view, isReader), isDetail: calm.keeping.type !== 'not-kept' },
     ...verificationEvidence(calm.verification),
     ...(calm.lost > 0 ? [damageEvidence(calm.lost)] : []),
     networkEvidence(calm, view.networkSwitch, isReader),
-    serverEvidence(calm),
+    { ...serverEvidence(calm), isDetail: calm.signaling !== 'unreachable' },
   ];
 }
 
-function copiesEvidence({ calm, devices, missing }: Seen): Evidence {
+function copiesEvidence({ calm, devices, missing, mailbox }: Seen): Evidence {
   const { holding, known, coming } = calm.copies;
+  // "Only on this device" would contradict the next line.
+  if (known === 1 && missing === 0 && mailbox?.isOn === true)
+    return {
+      key: 'copies',
+      icon: 'devices',
+      tone: 'calm',
+      label: 'No other device has joined yet.',
+      sentence: '',
+    };
   const isAll = missing === 0 && holding === known;
   const names = new Map(devices.others.map(({ key, profile }) => [key, profile.name]));
   const behind = coming > 0 ? [] : calm.devices.filter(({ lacks }) => lacks !== 0);
@@ -49,26 +60,22 @@ function copiesEvidence({ calm, devices, missing }: Seen): Evidence {
     sentence:
       known === 1
         ? 'Share it or back it up to have a second copy.'
-        : [
-            behindWords(behind.map(({ deviceId, lacks }) => ({ name: names.get(deviceId) ?? '', lacks }))),
-            protectedWords(devices.others),
-          ]
-            .join(' ')
-            .trim(),
+        : behindWords(behind.map(({ deviceId, lacks }) => ({ name: names.get(deviceId) ?? '', lacks }))),
   };
 }
 
-function diskEvidence(keeping: Keeping, isProtected: boolean, isReader: boolean): Evidence {
+function diskEvidence({ calm: { keeping }, isProtected, devices }: Seen, isReader: boolean): Evidence {
   const saved = isReader ? 'It keeps a copy for you to read.' : 'Everything you wrote is saved.';
+  const clearing = isProtected
+    ? 'The browser won’t clear it.'
+    : 'The browser may clear it when space runs low.';
   const line = { key: 'disk', icon: 'disk', label: 'This device' } as const;
   switch (keeping.type) {
     case 'kept':
       return {
         ...line,
         tone: 'safe',
-        sentence: isProtected
-          ? `${saved} The browser won’t clear it.`
-          : `${saved} The browser may clear it when space runs low.`,
+        sentence: `${saved} ${clearing} ${protectedWords(devices.others)}`.trim(),
       };
     case 'keeping':
       return { ...line, tone: 'calm', sentence: `Saving ${changesOf(keeping.changes)}.` };

@@ -2,6 +2,7 @@
 import { assertNever } from '../../base/assert.ts';
 import type { NotKeptReason } from '../../ui/pill-words.ts';
 import { changesOf } from '../../ui/quantities.ts';
+import type { NoticeText } from './notice-text.ts';
 
 /** What this tab has shown before a reload and has not got back yet. */
 export function missingSentences(
@@ -29,37 +30,31 @@ export function takenBackSentence(takenBack: number): { readonly title: string; 
   };
 }
 
-/**
- * The banner: what happened, what it means for the typed words, and what to do. `since`: a time of
- * day.
- */
-export function notKeptSentences(
-  reason: NotKeptReason,
-  since: string,
-): { readonly title: string; readonly body: string } {
-  const title = 'Not saved.';
-  const lives = `What you typed since ${since} is in this tab only.`;
+/** What happened, and what to do. `since`: a time of day. */
+export function notKeptSentences(reason: NotKeptReason, since: string): NoticeText {
+  const title = `Not saved: what you typed since ${since} is in this tab only.`;
+  const reload = 'Copy it, then reload this tab.';
+  const retries = 'Peerloom keeps trying.';
   switch (reason) {
     case 'full':
-      return {
-        title,
-        body: `This device’s disk is full. ${lives} Free up some space. Peerloom keeps trying.`,
-      };
+      return [title, 'Free up some space: this device’s disk is full.', retries];
     case 'outdated':
-      return {
+      return [
         title,
-        body: `A newer version of Peerloom is open in another tab. ${lives} Copy it, then reload this tab. Everything you wrote before is safe.`,
-      };
+        reload,
+        'A newer version of Peerloom is open in another tab. Everything you wrote before is safe.',
+      ];
     case 'closed':
-      return { title, body: `The browser closed the storage. ${lives} Copy it, then reload this tab.` };
+      return [title, reload, 'The browser closed the storage.'];
     case 'disconnected':
     case 'failed':
-      return { title, body: `This device’s disk doesn’t answer. ${lives} Peerloom keeps trying.` };
+      return [title, 'This device’s disk doesn’t answer.', retries];
     case 'crowded':
-      return {
+      return [
         title,
-        body: `This space has reached its limit of devices, so new ones can’t write in it. ${lives} Copy it into a new space.`,
-      };
+        'Copy it into a new space.',
+        'This space has reached its limit of devices, so new ones can’t write in it.',
+      ];
     default:
       return assertNever(reason);
   }
@@ -76,5 +71,5 @@ export const words = {
 
 export const slowedSentences = {
   title: 'Changes take longer right now.',
-  body: 'They go through the server, which has reached its limit. Nothing is lost.',
+  body: 'The server has reached its limit, but nothing is lost.',
 };

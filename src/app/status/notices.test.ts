@@ -10,6 +10,8 @@ import { PlainSession } from '../testing/plain-session.ts';
 import { device, peer, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { goodNewsMs } from './expiry-controller.ts';
+import { markNews } from '../session/space-news.ts';
+import type { SpaceId } from '../../base/ids.ts';
 
 const root = screenForEach();
 let session: PlainSession;
@@ -72,7 +74,7 @@ test('a full disk, an admin’s offer and a lost device never wait', { tags: 're
     yes: 'Remove',
     answered: ignore,
   });
-  for (const text of ['Until you answer, what', 'Your lost phone', 'Free up some space']) await shows(text);
+  for (const text of ['until you answer, what', 'Your lost phone', 'Free up some space']) await shows(text);
   await holdsBack('What if you lose');
 });
 
@@ -87,7 +89,7 @@ test('an unsent removal comes before older news about access', { tags: 'rest' },
   });
   session.show(status(together, { takenBack: 1 }), []);
   await open();
-  await shows('The mailbox hasn’t confirmed this yet');
+  await shows('The server hasn’t confirmed this yet');
   await holdsBack('This device had lost');
 });
 
@@ -157,9 +159,9 @@ test(
     const name = page.getByRole('textbox', { name: 'Name', exact: true });
     await expect.element(name).toHaveValue('');
     await userEvent.type(name, 'A{Escape}');
-    expect(session.profile().name).toMatch(/^Guest \d+$/);
+    expect(session.profile().name).toMatch(/^Member \d+$/);
     await shows('Next step: put this space on a second device');
-    await expect.element(page.getByText('Vault', { exact: true }).last()).not.toBeVisible();
+    await expect.element(page.getByText('(vault)')).not.toBeVisible();
   },
 );
 
@@ -170,4 +172,18 @@ test('a notice says that the server slows changes, for as long as it does', asyn
   await shows('Changes take longer right now.');
   isSlowed = false;
   await expect.element(page.getByText('Changes take longer right now.')).not.toBeInTheDocument();
+});
+
+test('the sidebar lists the other spaces that are in use, and marks their news', async () => {
+  const [own] = await session.shelf.spaces();
+  const other = { ...own!, isOpen: false, documents: 1, spaceId: 'ab' as SpaceId, href: '#committee' };
+  const blank = { ...other, spaceId: 'cd' as SpaceId, name: 'Untitled' };
+  vi.spyOn(session.shelf, 'spaces').mockResolvedValue([own!, { ...other, name: 'Committee' }, blank]);
+  await open();
+  const link = page.getByRole('navigation', { name: 'Your other spaces' }).getByRole('link');
+  await expect.element(link).toHaveAttribute('href', '#committee');
+  await expect.element(link).not.toHaveAttribute('aria-description');
+  markNews(other.spaceId, true);
+  await expect.element(link).toHaveAttribute('aria-description', 'New changes');
+  markNews(other.spaceId, false);
 });

@@ -35,6 +35,9 @@ export const styles = css`
   .lever + dd {
     padding-right: 56px;
   }
+  summary {
+    margin: 4px 0 4px 27px;
+  }
   .more {
     display: flex;
     flex-wrap: wrap;

@@ -12,10 +12,11 @@ import { styles } from './ws-evidence.styles.ts';
 import '../../ui/ws-switch.ts';
 import type { WsSwitch } from '../../ui/ws-switch.ts';
 import { closeOnBack } from '../../ui/back.ts';
+import { detailsLabel, detailsStyles } from './notice-text.ts';
 
 @customElement('ws-evidence')
 export class WsEvidence extends LitElement {
-  static override styles = [base, tones, styles];
+  static override styles = [base, tones, detailsStyles, styles];
 
   /** Undefined: nobody reads the evidence. It changes with each keystroke, and would repaint. */
   @property({ attribute: false }) view: SessionView | undefined;
@@ -52,7 +53,11 @@ export class WsEvidence extends LitElement {
   override render(): TemplateResult | typeof nothing {
     const { view } = this;
     if (view === undefined) return nothing;
-    return html`<dl>${evidence(view).map(line => this.#line(line, view))}</dl>
+    const lines = (isFolded: boolean) =>
+      evidence(view)
+        .filter(({ isDetail = false }) => isDetail === isFolded)
+        .map(line => this.#line(line, view));
+    return html`<dl>${lines(false)}</dl>
       <p class="more">
         <button
           type="button"
@@ -64,7 +69,11 @@ export class WsEvidence extends LitElement {
           Network view
         </button>
         <a href=${connectionHref} @click=${() => this.#leave()}>Check the connection</a>
-      </p>`;
+      </p>
+      <details>
+        <summary>${detailsLabel}</summary>
+        <dl>${lines(true)}</dl>
+      </details>`;
   }
 }
 

@@ -17,7 +17,7 @@ export const styles = css`
   .banner > .icon {
     color: var(--broken);
   }
-  p {
+  [role='alert'] {
     flex: 1;
     text-wrap: pretty;
   }
@@ -28,7 +28,7 @@ export const styles = css`
     .banner {
       flex-wrap: wrap;
     }
-    p {
+    [role='alert'] {
       flex-basis: 0;
     }
     .button {

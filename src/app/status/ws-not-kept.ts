@@ -7,12 +7,13 @@ import { timeOf } from '../../ui/when.ts';
 import { notKeptSentences, words } from './notice-words.ts';
 import type { NotKeptReason } from '../../ui/pill-words.ts';
 import { styles } from './ws-not-kept.styles.ts';
+import { detailsStyles, noticeText } from './notice-text.ts';
 
 const copiedMs = 2500;
 
 @customElement('ws-not-kept')
 export class WsNotKept extends LitElement {
-  static override styles = [base, styles];
+  static override styles = [base, detailsStyles, styles];
 
   @property() reason: NotKeptReason = 'full';
   /** In milliseconds since 1970. */
@@ -32,13 +33,12 @@ export class WsNotKept extends LitElement {
   }
 
   override render(): TemplateResult {
-    const { title, body } = notKeptSentences(this.reason, timeOf(this.since, Date.now()));
+    const text = notKeptSentences(this.reason, timeOf(this.since, Date.now()));
     return html`<div class="banner">
       ${icons.warning}
-      <p role="alert">
-        <b>${title}</b>
-        ${body}${this.copied === 'refused' ? html` <b>${words.copyRefused}</b>` : nothing}
-      </p>
+      <div role="alert">
+        ${noticeText(text)} ${this.copied === 'refused' ? html`<b>${words.copyRefused}</b>` : nothing}
+      </div>
       <button type="button" class="button" @click=${() => void this.#copy()}>
         ${this.copied === 'copied' ? html`${icons.check}${words.copied}` : html`${icons.copy}${words.copyText}`}
       </button>

@@ -5,7 +5,7 @@ import type { VaultFault, VaultOutcome, VaultReading } from '../session/vault-se
 
 export const words = {
   about:
-    'A vault keeps a sealed copy of this space on a computer that can’t read it, such as a neighbour’s. If all your devices are lost, the space comes back from there. It doesn’t hold attached files: an always-on copy does.',
+    'A vault keeps an encrypted backup of this space on a computer that can’t read it, such as a neighbour’s. If all your devices are lost, the space comes back from there. It doesn’t hold attached files.',
   limits:
     'The person who runs it sees sizes, times and network addresses, and can lose the copy or give you an old one. If they were ever in this space, they can read the files from that time.',
   setUp: 'Set up a vault',
@@ -68,7 +68,7 @@ Anyone who has the first link can get into the space. Don’t give it to the per
   fetch: 'Fetch from it',
   stop: 'Stop using it',
   stopSure: 'Stop for everyone? The files stay there until the person who runs it deletes its folder.',
-  stopYes: 'Yes, stop',
+  stopYes: 'Stop for everyone',
   fetchFrom: 'Fetch from a vault…',
   keepLink: 'Keep link of the vault',
   fetchNow: 'Fetch',

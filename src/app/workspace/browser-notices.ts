@@ -9,40 +9,11 @@ import { findPublicRoot } from '../session/public-root.ts';
 import { settingsHref } from '../session/route.ts';
 import { isSafariTab } from '../session/safari.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { words } from './browser-words.ts';
+import { askName, needsName } from '../people/name-question.ts';
 
 const askServerEveryMs = 60_000;
 const safariWarnedKey = 'peerloom-safari-warned';
-
-const words = {
-  'older-version': {
-    title: 'Close the older Peerloom tab of this space.',
-    about: 'It runs an earlier version and isn’t answering, so bookings may wait for it.',
-    yes: 'OK',
-  },
-  'frozen-transaction': {
-    title: 'Close the background tab of this space.',
-    about: 'The browser paused it while it was saving, so this tab can’t save.',
-    yes: 'OK',
-  },
-  elsewhere: {
-    title: 'This server now leads to another address.',
-    about: 'It has moved, or wants you to sign in. Your copy stays here.',
-    no: 'Later',
-    yes: 'Open that address',
-  },
-  'sign-in': {
-    title: 'This server wants you to sign in.',
-    about: 'Your copy stays here meanwhile.',
-    no: 'Later',
-    yes: 'Sign in',
-  },
-  safari: {
-    title: 'Safari deletes this copy after seven days without a visit.',
-    about: 'Add a device, or the app on your home screen, to keep it.',
-    no: 'OK',
-    yes: 'Show me how',
-  },
-};
 
 type Show = (notice: Notice | undefined) => void;
 
@@ -51,6 +22,7 @@ export function watchBrowser(session: SpaceSession, runtime: SpaceRuntime, besid
   const jobs = new Jobs(runtime.platform, runtime.stopped);
   void findPublicRoot();
   watchOtherTabs(session, runtime, lineBeside(beside));
+  watchName(session, runtime, lineBeside(beside));
   watchRedirects(session, jobs, lineBeside(beside));
   void jobs.attempt('checking the storage', () => warnOfSafari(lineBeside(beside)));
 }
@@ -74,6 +46,15 @@ function watchOtherTabs({ group }: SpaceSession, runtime: SpaceRuntime, show: Sh
         group.tabInTheWay && { ...words[group.tabInTheWay], urgency: 'urgent', answered: () => undefined },
       ),
   });
+}
+
+/** A phone hides People and the sidebar, where a wider screen asks. */
+function watchName(session: SpaceSession, runtime: SpaceRuntime, show: Show): void {
+  const phone = matchMedia('(max-width: 699px)');
+  const notice: Notice = { ...words.name, urgency: 'tip', answered: isYes => isYes && void askName(session) };
+  const update = (): void => show(phone.matches && needsName(session) ? notice : undefined);
+  runtime.stopped.addEventListener('abort', session.subscribe(update));
+  update();
 }
 
 function watchRedirects(session: SpaceSession, jobs: Jobs, show: Show): void {

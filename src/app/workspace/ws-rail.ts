@@ -20,6 +20,7 @@ import { tell } from '../../ui/tell.ts';
 import { words } from './words.ts';
 import { styles } from './ws-rail.styles.ts';
 import '../../ui/ws-menu.ts';
+import './ws-other-spaces.ts';
 import './ws-search.ts';
 import type { MenuItem } from '../../ui/ws-menu.ts';
 import type { WsSearch } from './ws-search.ts';
@@ -431,6 +432,7 @@ export class WsRail extends LitElement {
         </ul>
         ${this.searching ? nothing : this.#trash.render(session, view.removed)}
       </nav>
+      <ws-other-spaces .shelf=${session.shelf} ?hidden=${view.atHome}></ws-other-spaces>
       <div class="foot">
         ${this.review && this.#reviewButton(this.review)}
         ${this.#news.news && html`<ws-news .session=${this.session} .view=${view}></ws-news>`}

@@ -47,7 +47,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     await page.viewport(390, 780);
     await open();
     session.show(status({ type: 'not-kept', reason: 'full', changes: 2 }, { peers: [peer(1)] }), ['Ana']);
-    await expect.element(page.getByRole('alert')).toHaveTextContent('Not saved.');
+    await expect.element(page.getByRole('alert')).toHaveTextContent('Not saved:');
     expect(await faultsInTheme(scheme)).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
     for (const control of [

@@ -12,8 +12,8 @@ export function throughMailbox(
   return html`<p class="promise">
     ${
       voters.length > 1
-        ? `Requests and answers wait in the mailbox. To confirm them, ${String(majority)} of those ${String(voters.length)} must still be online at the same time.`
-        : 'Requests and answers wait in the mailbox, so you don’t have to be online at the same time.'
+        ? `Requests and answers wait on the server. To confirm them, ${String(majority)} of those ${String(voters.length)} must still be online at the same time.`
+        : 'Requests and answers wait on the server, so you don’t have to be online at the same time.'
     }
   </p>`;
 }

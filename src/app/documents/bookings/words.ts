@@ -142,7 +142,7 @@ export const words = {
   how: 'How bookings work',
   enforced:
     'No place is given out twice. A limit per person and the order of a waiting list are kept only by the app: someone who uses an older version, or books while offline, can get past them.',
-  alwaysOn: 'To have bookings confirmed at any time, run an always-on copy: see',
+  alwaysOn: 'To have bookings confirmed at any time, keep Peerloom running on a computer that stays on: see',
   settings: 'Settings',
   offline: {
     sentence: 'You’re offline.',
@@ -167,7 +167,8 @@ export const words = {
     sentence: 'Restored from a backup, with the bookings that were confirmed by then.',
     detail:
       'With the next booking, this device takes over confirming them. If others still have this space, go online with them first.',
-    takeOver: 'If the devices that confirmed bookings are lost, this device can go on from the backup.',
+    takeOver:
+      'If the devices that confirmed bookings are lost, this device can confirm them instead, starting from the backup.',
     sure: 'Do this only if you know that they’re lost. Bookings confirmed after the backup aren’t known here.',
   },
 

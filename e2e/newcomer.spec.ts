@@ -1,0 +1,49 @@
+/** What a club member meets on a phone. */
+import { button } from './access-screens.ts';
+import { found, newPhone, press, serveMailboxes, switchMailboxOn, toSettings } from './recovery-screens.ts';
+import { expect, test } from './test.ts';
+
+const jargon = /mailbox|\bhost|vault|always-on|\block|fingerprint|compact|erase|go (?:on|along)\b|guest \d/i;
+
+test('a phone is asked for a name, reads no jargon, and reaches its other space with one press', async ({
+  browser,
+  startServer,
+}, info) => {
+  const url = await serveMailboxes(startServer);
+  const [ana, club] = await found(browser, url, 'Ana', 'Rowing club');
+  await switchMailboxOn(ana);
+  const page = await newPhone(browser);
+  const editor = page.getByRole('textbox', { name: 'Page' });
+  const isPlain = async (text: string): Promise<void> => {
+    await expect(page.getByText(text).filter({ visible: true })).toBeVisible();
+    await expect(page.getByText(jargon).filter({ visible: true })).toHaveText([]);
+    for (const colorScheme of ['dark', 'light'] as const) {
+      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+      await page.screenshot({ path: info.outputPath(`${text} ${colorScheme}.png`) });
+    }
+  };
+  await page.goto(url);
+  await editor.fill('Committee');
+  await press(page, 'Share');
+  await isPlain('People can then open the link');
+  await page.keyboard.press('Escape');
+  await expect(page.locator('ws-pill')).toContainText('and on the server');
+
+  await page.goto(club);
+  await isPlain('The others don’t know who you are');
+  await press(page, 'Enter your name…');
+  await page.getByRole('dialog').getByRole('textbox').fill('Bo');
+  await press(page, 'Save');
+  await ana.beside('People');
+  await expect(button(ana, 'Bo: more')).toBeAttached();
+  await page.locator('ws-pill').getByRole('button').first().click();
+  await isPlain('Encrypted copy');
+  await page.keyboard.press('Escape');
+  await toSettings(page);
+  await isPlain('Make a recovery code');
+
+  await press(page, 'Documents');
+  await isPlain('Your other spaces');
+  await page.getByRole('link', { name: 'Committee' }).click();
+  await expect(editor).toHaveText('Committee');
+});

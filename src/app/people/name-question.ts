@@ -1,0 +1,24 @@
+/** Asks a member who has no name yet for one. */
+import { html } from 'lit';
+import { nameLengthMax } from '../../base/limits.ts';
+import { askFor } from '../../ui/ask.ts';
+import { nameOf } from '../../ui/names.ts';
+import { words } from '../news/words.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { isDrawnName } from './first-profile.ts';
+
+/** Only once there are others. */
+export const needsName = (session: SpaceSession): boolean =>
+  !session.isReader &&
+  isDrawnName(session.profile().name) &&
+  (session.met().size + session.people().length > 0 || session.status().devices.length > 0);
+
+export async function askName(session: SpaceSession): Promise<void> {
+  const form = await askFor(
+    words.nameQuestion(nameOf(session.profile().name)),
+    html`<label
+      >${words.name}<input name="name" required pattern=".*\\S.*" maxlength=${nameLengthMax}
+    /></label>`,
+  );
+  if (form) session.setProfile({ ...session.profile(), name: (form.get('name') as string).trim() });
+}

@@ -9,7 +9,7 @@ services:
     environment:
       # The link of a space to keep a copy of, from the app's Share; several with spaces between. Without it nothing is kept.
       PEERLOOM_KEEP: ${PEERLOOM_KEEP:-}
-      # /home/node/data/mailboxes offers mailboxes: docs/hosting-mailboxes.md.
+      # /home/node/data/mailboxes offers mailboxes: docs/hosting.md.
       PEERLOOM_MAILBOXES: ${PEERLOOM_MAILBOXES:-}
       PEERLOOM_TRUSTED_HOPS: ${PEERLOOM_TRUSTED_HOPS:-0}
     volumes:

@@ -6,6 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { lockStateOf, lockWithout } from './locked.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
+import { unfold } from './access-screens.ts';
 
 const fingerprint = (writer: Writer) =>
   writer.page.evaluate(() =>
@@ -20,6 +21,7 @@ async function settings({ page }: Writer) {
 }
 async function saved(writer: Writer, button: string | RegExp): Promise<string> {
   const storage = await settings(writer);
+  await unfold(writer.page, 'Storage and more');
   const downloading = writer.page.waitForEvent('download');
   await storage.getByRole('button', { name: button }).click();
   return (await downloading).path();
@@ -65,7 +67,7 @@ test('export, import into an empty profile and carry changes back by hand: the s
   expect(await fingerprint(bo)).not.toBe(await fingerprint(ana));
 
   // Back by hand: what Bo's device has not heard that Ana's has.
-  const changes = await saved(bo, /^For /);
+  const changes = await saved(bo, /^Save a file for /);
   expect(await readIn(ana, changes)).toMatch(/changes? added/);
   expect(await ana.text()).toBe(merged);
   expect(await fingerprint(ana)).toBe(await fingerprint(bo));

@@ -15,13 +15,10 @@ export const CONTENTS = {
       'docs/notifications.md',
       'docs/files.md',
       'docs/importing.md',
+'docs/export.md',
     ],
     'Looking after a space': [
-      'docs/mailbox.md',
-      'docs/locks.md',
-      'docs/lost-device.md',
-      'docs/history.md',
-      'docs/erasing.md',
+'docs/access.md','docs/keeping-safe.md','docs/upgrading.md',
     ],
   },
   Developers: {
@@ -31,7 +28,6 @@ export const CONTENTS = {
       ['docs/store.md', 'The store'],
       ['docs/sagas.md', 'Work across spaces'],
       'docs/library-files.md',
-      'docs/library-mailbox.md',
       'docs/library-access.md',
       ['docs/workspace.md', 'The app’s documents'],
       ['docs/yjs.md', 'Yjs'],
@@ -50,7 +46,6 @@ export const CONTENTS = {
     Start: ['docs/guides/hosts.md'],
     Servers: [
       'docs/hosting.md',
-      'docs/hosting-mailboxes.md',
       'docs/always-on.md',
       ['docs/nats.md', 'Many processes with NATS'],
       ['docs/y-webrtc.md', 'Apps on y-webrtc'],
@@ -71,24 +66,18 @@ export const CONTENTS = {
       'docs/testing.md',
       'docs/simulation.md',
       'bench/README.md',
-      'docs/history-costs.md',
+      'bench/age/README.md',
     ],
     Protocols: indexFirst('docs/protocols'),
-    Rules: byFolder(pagesIn('src').filter(page => page.endsWith('/SPEC.md'))),
-    Decisions: indexFirst('docs/adr'),
   },
 };
-const listed = listedPages();
-CONTENTS.Reference['Source folders'] = byFolder(
-  ['src', 'headless', 'signaling-server'].flatMap(pagesIn).filter(page => !listed.includes(page)),
-);
+
+/** Contributors read these in a clone. The site serves those that it links to as plain text. */
+export const isOffSite = page =>
+  /^(?:src|headless|signaling-server|docs\/adr)\//.test(page) && !listedPages().includes(page);
 
 function indexFirst(folder) {
   return [...new Set([`${folder}/README.md`, ...pagesIn(folder)])];
-}
-
-function byFolder(pages) {
-  return pages.map(page => [page, page.replace(/^src\/|\/[^/]+$/g, '')]);
 }
 
 /** @returns {string[]} */

@@ -23,19 +23,16 @@ export function pagesIn(folder) {
 const copy = (from, to = from) => cpSync(join(ROOT, from), join(PAGES, to), { recursive: true });
 
 /** Copies `roots`, and all that they link to. The API reference must be in `PAGES` already. */
-export function copyPages(roots) {
+export function copyPages(roots, isOffSite) {
   const pages = new Set(roots);
 
-  function rewriteLink(page, link, text, path, anchor = '') {
+  function rewriteLink(page, text, path, anchor = '') {
+    const link = `[${text}](${path}${anchor})`;
     const target = posix.join(posix.dirname(page), path);
     if (target.startsWith('docs/pictures/')) return link;
-    if (statSync(join(ROOT, target)).isDirectory()) {
-      const readme = posix.join(target, 'README.md');
-      if (!existsSync(join(ROOT, readme))) return text;
-      pages.add(readme);
-      return `[${text}](/${readme}${anchor})`;
-    }
-    if (target.endsWith('.md')) {
+    if (statSync(join(ROOT, target)).isDirectory())
+      return existsSync(join(ROOT, target, 'README.md')) ? rewriteLink(page, text, posix.join(path, 'README.md'), anchor) : text;
+    if (target.endsWith('.md') && !isOffSite(target)) {
       pages.add(target);
       return link;
     }
@@ -50,7 +47,7 @@ export function copyPages(roots) {
       .replace(
         /^```[^]*?^```|`[^`]*`|\[([^[\]]*)\]\((?!\w+:)([^)#]+)(#[^)]*)?\)/gm,
         (link, text, path, anchor) =>
-          path === undefined ? link : rewriteLink(page, link, text, path, anchor),
+          path === undefined ? link : rewriteLink(page, text, path, anchor),
       )
       .replaceAll('<img src="', '<img src="./')
       .replaceAll('`dist-lib/reference.md`', '[$&](/dist-lib/reference.md)');

@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { listedPages } from '../manual/contents.mjs';
+import { isOffSite, listedPages } from '../manual/contents.mjs';
 import { PAGES, copyPages } from '../manual/pages.mjs';
 import { buildDeclarations, buildReference } from './build-package.mjs';
 import { ensureChromium } from './chromium.mjs';
@@ -40,7 +40,7 @@ async function buildSite(base) {
   rmSync(PAGES, { recursive: true, force: true });
   await buildDeclarations(join(PAGES, 'dist-lib'));
   await buildReference(join(PAGES, 'dist-lib'));
-  copyPages(listedPages());
+  copyPages(listedPages(), isOffSite);
   const vitepress = join(ROOT, 'manual/node_modules/vitepress/bin/vitepress.js');
   const { ok, output } = await run(vitepress, ['build', 'manual'], { env: { PEERLOOM_DOCS_BASE: base } });
   if (!ok) throw new Error(output);

@@ -91,8 +91,8 @@ test.each([...pages, 'NOTICE'])('%s', page => {
   expect([...brokenLinks(page, read(page)), ...brokenPaths(page, read(page))]).toEqual([]);
 });
 
-test('every page of docs/ is in exactly one sidebar of the site', () => {
-  const inDocs = (all: string[]): string[] => all.filter(page => page.startsWith('docs/')).sort();
+test('every page of docs/ but the decisions is in exactly one sidebar of the site', () => {
+  const inDocs = (all: string[]): string[] => all.filter(page => /^docs\/(?!adr)/.test(page)).sort();
   expect(inDocs(listedPages())).toEqual(inDocs(pages));
 });
 

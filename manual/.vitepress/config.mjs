@@ -9,6 +9,9 @@ import { PAGES } from '../pages.mjs';
 /** A longer group of the sidebar starts closed. */
 const OPEN_ITEMS_MAX = 16;
 
+/** Their many sections would bury the answers to everyday questions. */
+const UNSEARCHED = /unexported-types|^docs\/protocols\//;
+
 const read = page => readFileSync(join(PAGES, page), 'utf8');
 
 function itemOf(entry) {
@@ -70,12 +73,12 @@ export default defineConfig({
       options: {
         detailedView: true,
         _render: (source, env, markdown) =>
-          env.relativePath.includes('unexported-types') ? '' : markdown.render(source, env),
+          UNSEARCHED.test(env.relativePath) ? '' : markdown.render(source, env),
         miniSearch: {
           searchOptions: {
             combineWith: 'AND',
             // Guides and topic pages come before the many sections of the reference.
-            boostDocument: id => (/\/docs\/(?!adr|protocols)/.test(id) ? 3 : 1),
+            boostDocument: id => (/\/docs\/(?!testing|simulation|glossary)/.test(id) ? 3 : 1),
           },
         },
       },

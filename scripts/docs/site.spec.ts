@@ -74,7 +74,7 @@ test('each reader has a sidebar, and search and the dark theme need no other ori
   await page.getByRole('switch').click();
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
   for (const [query, address] of [
-    ['recovery code', /lost-device\.html#recovery-code/],
+    ['recovery code', /keeping-safe\.html#recovery-code/],
     ['whenDelivered', /peerloom\.space\.html#whendelivered/],
   ] as const) {
     await page.getByRole('button', { name: 'Search' }).click();
@@ -83,6 +83,28 @@ test('each reader has a sidebar, and search and the dark theme need no other ori
     await expect(page).toHaveURL(address);
   }
   expect(faults).toEqual([]);
+});
+
+test('everyday searches find the right page among the first three', async ({ page }) => {
+  await page.goto(home);
+  await page.getByRole('button', { name: 'Search' }).click();
+  const results = page.getByRole('listbox').getByRole('link');
+  const firstThree = () => results.evaluateAll(links => links.slice(0, 3).map(link => link.getAttribute('href')));
+  for (const [query, address] of Object.entries({
+    export: 'export.html',
+    comments: 'writing.html#comments',
+    find: 'writing.html#find',
+    docker: 'hosts.html#docker',
+    upgrade: 'upgrading.html',
+    backup: 'keeping-safe.html#backups',
+    'lost phone': 'keeping-safe.html#if-you',
+    'remove member': 'access.html',
+    print: 'export.html',
+    offline: 'groups.html#saving',
+  })) {
+    await page.getByRole('searchbox').fill(query);
+    await expect.poll(firstThree, query).toContainEqual(expect.stringContaining(address));
+  }
 });
 
 test('on a phone, pages fit the screen and the menu opens the sidebar', async ({ page }) => {

@@ -1,7 +1,4 @@
-/**
- * docs/library.md shows three of the examples, and tests run what it shows: e2e/examples.spec.ts runs
- * the list, and this file the programs.
- */
+/** docs/library.md shows two of the examples, and these tests run what it shows. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -16,7 +13,7 @@ test('the manual shows the examples as they are, and no other code', async () =>
     ([, indent = '', code = '']) => code.replaceAll(new RegExp(`^${indent}`, 'gm'), ''),
   );
   expect(shown).toEqual(
-    await Promise.all(['to-do.html', ...programs].map(name => textOf(`examples/${name}`))),
+    await Promise.all(programs.map(name => textOf(`examples/${name}`))),
   );
 });
 

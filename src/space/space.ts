@@ -237,7 +237,7 @@ export class Space {
     return this.#store;
   }
 
-  /** Where changes wait for devices that are not online (docs/library-mailbox.md). */
+  /** Where changes wait for devices that are not online (docs/library.md). */
   get mailbox(): Mailbox {
     const mailbox = this.#mailbox;
     if (mailbox === undefined) throw new TypeError('space.mailbox needs openSpace({ mailbox: true })');

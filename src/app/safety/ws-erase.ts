@@ -1,4 +1,4 @@
-/** In Settings: erases the history of the open space, after saying what that does (docs/erasing.md). */
+/** In Settings: erases the history of the open space, after saying what that does (docs/access.md). */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { errorMessage } from '../../base/errors.ts';

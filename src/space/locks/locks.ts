@@ -176,7 +176,7 @@ export interface Locks {
   /** Lets a device make locks too, until it is removed. False unless this one is an admin and that one may write. */
   addAdmin(deviceId: DeviceId): Promise<boolean>;
   /**
-   * Continues the space with only its present contents, under a new lock (docs/erasing.md). Resolves once this
+   * Continues the space with only its present contents, under a new lock (docs/access.md). Resolves once this
    * device's old log is deleted. `name`: as in `NewLock`.
    */
   eraseHistory(name: string): Promise<ErasureOutcome>;

@@ -1,4 +1,4 @@
-/** A space's mailbox, as screens and programs see it. The manual is docs/library-mailbox.md. */
+/** A space's mailbox, as screens and programs see it. The manual is docs/library.md. */
 import type { MailboxFailure } from '../../mailbox/ports.ts';
 
 export type { MailboxFailure };

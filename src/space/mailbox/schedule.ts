@@ -1,4 +1,4 @@
-/** Decides when the mailbox of one key is fetched from and uploaded to. docs/mailbox.md has the table. */
+/** Decides when the mailbox of one key is fetched from and uploaded to. docs/keeping-safe.md has the table. */
 import type { Announcement } from '../../mailbox/announcements.ts';
 import { TransientFailure } from '../runtime/failures.ts';
 import { RecurringJob } from '../runtime/jobs.ts';

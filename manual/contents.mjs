@@ -15,11 +15,9 @@ export const CONTENTS = {
       'docs/notifications.md',
       'docs/files.md',
       'docs/importing.md',
-'docs/export.md',
+      'docs/export.md',
     ],
-    'Looking after a space': [
-'docs/access.md','docs/keeping-safe.md','docs/upgrading.md',
-    ],
+    'Looking after a space': ['docs/access.md', 'docs/keeping-safe.md', 'docs/upgrading.md'],
   },
   Developers: {
     Start: ['docs/guides/developers.md'],

@@ -31,7 +31,9 @@ export function copyPages(roots, isOffSite) {
     const target = posix.join(posix.dirname(page), path);
     if (target.startsWith('docs/pictures/')) return link;
     if (statSync(join(ROOT, target)).isDirectory())
-      return existsSync(join(ROOT, target, 'README.md')) ? rewriteLink(page, text, posix.join(path, 'README.md'), anchor) : text;
+      return existsSync(join(ROOT, target, 'README.md'))
+        ? rewriteLink(page, text, posix.join(path, 'README.md'), anchor)
+        : text;
     if (target.endsWith('.md') && !isOffSite(target)) {
       pages.add(target);
       return link;
@@ -46,8 +48,7 @@ export function copyPages(roots, isOffSite) {
       // Code is matched first, so that what only looks like a link in it stays.
       .replace(
         /^```[^]*?^```|`[^`]*`|\[([^[\]]*)\]\((?!\w+:)([^)#]+)(#[^)]*)?\)/gm,
-        (link, text, path, anchor) =>
-          path === undefined ? link : rewriteLink(page, text, path, anchor),
+        (link, text, path, anchor) => (path === undefined ? link : rewriteLink(page, text, path, anchor)),
       )
       .replaceAll('<img src="', '<img src="./')
       .replaceAll('`dist-lib/reference.md`', '[$&](/dist-lib/reference.md)');

@@ -80,7 +80,7 @@ function outline(node) {
 /**
  * The report of each entry point. It is sorted and has no comments, so only a change of the API changes it.
  * @param {string} folder
- * @returns {{ title: string, names: string[], file: string, text: string }[]}
+ * @returns {{ title: string, names: string[], undocumented: string[], file: string, text: string }[]}
  */
 export function apiReports(folder) {
   return readApi(folder).map(({ title, exports, declared }) => {
@@ -94,6 +94,7 @@ export function apiReports(folder) {
     return {
       title,
       names,
+      undocumented: names.filter(name => exports.get(name).getDocumentationComment(undefined).length === 0),
       file: `${title.replace('peerloom/', '').replace(' in Node', '-node')}.txt`,
       text: `${[heading, listed.join('\n'), ...outlines].join('\n\n')}\n`,
     };

@@ -149,6 +149,10 @@ describe('its API', () => {
     for (const { file, text } of reports) expect(text).toBe(readFileSync(join(ROOT, 'api', file), 'utf8'));
   });
 
+  test('has a summary for each export', () => {
+    expect(reports.flatMap(({ undocumented }) => undocumented)).toEqual([]);
+  });
+
   test('has the same names in Node and in browsers', () => {
     expect(namesOf('peerloom/space in Node')).toEqual(namesOf('peerloom/space'));
   });

@@ -89,7 +89,8 @@ test('everyday searches find the right page among the first three', async ({ pag
   await page.goto(home);
   await page.getByRole('button', { name: 'Search' }).click();
   const results = page.getByRole('listbox').getByRole('link');
-  const firstThree = () => results.evaluateAll(links => links.slice(0, 3).map(link => link.getAttribute('href')));
+  const firstThree = () =>
+    results.evaluateAll(links => links.slice(0, 3).map(link => link.getAttribute('href')));
   for (const [query, address] of Object.entries({
     export: 'export.html',
     comments: 'writing.html#comments',

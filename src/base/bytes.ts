@@ -3,6 +3,7 @@ import { checkBytes } from './arguments.ts';
 
 const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
+/** Returns the bytes in lowercase hexadecimal. */
 export function toHex(bytes: Uint8Array): string {
   checkBytes('what toHex() takes', bytes);
   let hex = '';

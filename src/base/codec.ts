@@ -10,6 +10,7 @@
 import { checkBytes } from './arguments.ts';
 import { hexByte, idAt, utf8 } from './bytes.ts';
 
+/** A decoded value, or the reason why the bytes were refused. */
 export type Decoded<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly reason: string };
@@ -29,6 +30,7 @@ const malformed = new Malformed();
 /** The state of `decodeTwice`. */
 let pass: 'none' | 'look' | 'keep' = 'none';
 
+/** Reads encoded fields from bytes, with bounds checks. */
 export class Reader {
   /**
    * It only looks: what it reads is thrown away, and nothing that grows with the input may be kept.

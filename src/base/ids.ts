@@ -25,6 +25,7 @@ export const batchIdBytes = 32;
 const HEX_16 = /^[0-9a-f]{32}$/;
 const HEX_32 = /^[0-9a-f]{64}$/;
 
+/** Whether the text has the form of an id. */
 export function isId(text: string): boolean {
   return HEX_16.test(text);
 }

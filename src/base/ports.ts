@@ -14,6 +14,7 @@ export interface Clock {
   wallMs(): number;
 }
 
+/** A source of random numbers, which a simulation can seed. */
 export interface Random {
   /** A whole number in [0, below), evenly distributed. */
   below(below: number): number;

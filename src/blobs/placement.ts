@@ -9,6 +9,7 @@ import type { DeviceId } from '../base/ids.ts';
 import type { FileId } from '../storage/file-store.ts';
 import { copiesWanted } from './policy.ts';
 
+/** How many devices store each file, and when it counts as safe. */
 export interface FilePolicy {
   /** How many copies to keep. */
   readonly copies: 2 | 3 | 'all';

@@ -15,6 +15,7 @@ import type { Copies } from './copies.ts';
 import { nonceBytes, type FileMessage, type Verdict } from './messages.ts';
 import type { FilePeer, NodeContext } from './ports.ts';
 
+/** Whether this device's copy of a file was dropped, or why it stays. */
 export type ReleaseOutcome =
   | { readonly ok: true }
   | {

@@ -15,6 +15,7 @@ import { checkType } from '../base/arguments.ts';
 import type { Reader, Writer } from '../base/codec.ts';
 import { clockDriftMaxMs, stampLogicalMax, stampWallMsMax } from '../base/limits.ts';
 
+/** A timestamp of a hybrid logical clock. */
 export interface HybridTime {
   /**
    * Milliseconds since 1970, the highest wall time seen; whole, `0 <= wallMs <= stampWallMsMax`.
@@ -31,6 +32,7 @@ export function isLastHybridTime(stamp: HybridTime): boolean {
   return compareHybridTime(stamp, lastHybridTime) === 0;
 }
 
+/** Orders by wall-clock time, then by logical counter; negative if `a` is earlier. */
 export function compareHybridTime(a: HybridTime, b: HybridTime): number {
   return a.wallMs - b.wallMs || a.logical - b.logical;
 }
@@ -57,6 +59,7 @@ export function readHybridTime(reader: Reader): HybridTime {
   return { wallMs: reader.varUint(stampWallMsMax), logical: reader.varUint(stampLogicalMax) };
 }
 
+/** A logical clock that stays close to wall-clock time. */
 export class HybridLogicalClock {
   #last: HybridTime = { wallMs: 0, logical: 0 };
 

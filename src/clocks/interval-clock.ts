@@ -12,6 +12,7 @@ import type { Clock } from '../base/ports.ts';
 /** Milliseconds since 1970. A bound that is unknown is infinite. */
 export type TimeInterval = readonly [earliest: number, latest: number];
 
+/** The configuration of `IntervalClock`. */
 export interface IntervalClockConfig {
   readonly clock: Clock;
   /** How many sources there are. Fewer than half of them may be wrong. */
@@ -41,6 +42,7 @@ const jumpMs = 20;
 const resolutionMs = 1;
 const unbounded: TimeInterval = [-Infinity, Infinity];
 
+/** A clock that returns an interval which contains the true time, as TrueTime does. */
 export class IntervalClock {
   readonly #clock: Clock;
   readonly #drift: number;

@@ -16,6 +16,7 @@ export type EventTree = number | readonly [base: number, left: EventTree, right:
 /** Forking the newest half again and again adds one level each time. Bounds recursion on decoded stamps. */
 export const treeDepthMax = 1024;
 
+/** A causal clock whose participants fork and join without global ids. */
 export class IntervalTreeClock {
   readonly id: IdTree;
   readonly events: EventTree;

@@ -15,6 +15,7 @@ import {
 
 const version = 1;
 
+/** Encodes an `IntervalTreeClock`. */
 export function encodeIntervalTreeClock({ id, events }: IntervalTreeClock): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(version);
   let [byte, used] = [0, 0];
@@ -42,6 +43,7 @@ export function encodeIntervalTreeClock({ id, events }: IntervalTreeClock): Uint
   return writer.finish();
 }
 
+/** Decodes an `IntervalTreeClock`, or says why the bytes are invalid. */
 export function decodeIntervalTreeClock(bytes: Uint8Array): Decoded<IntervalTreeClock> {
   return decodeTwice(bytes, reader => {
     if (reader.byte() !== version) reader.fail('unknown version of an interval tree clock');

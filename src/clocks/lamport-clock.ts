@@ -24,6 +24,7 @@ export function compareLamportTime(a: LamportTime, b: LamportTime): number {
   return a.replicaId === b.replicaId ? 0 : a.replicaId < b.replicaId ? -1 : 1;
 }
 
+/** A logical clock whose order is consistent with causality. */
 export class LamportClock {
   readonly #replicaId: ReplicaId;
   #last = 0;

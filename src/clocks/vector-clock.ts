@@ -8,7 +8,9 @@ import type { Reader, Writer } from '../base/codec.ts';
 import { idBytes, type ReplicaId } from '../base/ids.ts';
 import { clockEntriesMax, counterMax } from '../base/limits.ts';
 
+/** A `VectorClock` that is only read. */
 export type ReadonlyVectorClock = ReadonlyMap<ReplicaId, number>;
+/** For each replica, how many of its events have been seen. */
 export type VectorClock = Map<ReplicaId, number>;
 
 /** How many batches `clock` has that `other` lacks. */
@@ -38,6 +40,7 @@ export function knownIn(clock: ReadonlyVectorClock): ReplicaId[] {
   return known.length > 1 ? known.sort() : known;
 }
 
+/** Appends the encoding of a vector clock. */
 export function writeClock(writer: Writer, clock: ReadonlyVectorClock): void {
   const known = knownIn(clock);
   writer.varUint(known.length);

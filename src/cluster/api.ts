@@ -4,6 +4,7 @@ import type { Storable, Value } from '../crdt/value.ts';
 import type { Quorum } from '../replication/quorum/config.ts';
 import type { ClusterFailure } from './failure.ts';
 
+/** The options of a cluster call. */
 export interface CallOptions {
   /** Ends the wait. Without one, a call gives up after ten times `timeoutMs`. */
   readonly signal?: AbortSignal | undefined;
@@ -15,6 +16,7 @@ export interface KeyValueStore {
   get(key: string, options?: CallOptions): Promise<Value | undefined>;
 }
 
+/** A key-value store with compare-and-set. */
 export interface ConsensusStore extends KeyValueStore {
   /** Writes if the key holds `expected`, or nothing for `undefined`. Resolves with whether it did. */
   compareAndSet<Expected, T>(
@@ -31,6 +33,7 @@ export interface SiblingStore extends KeyValueStore {
   siblings(key: string, options?: CallOptions): Promise<Value[]>;
 }
 
+/** A key-value store that writes several keys atomically. */
 export interface CommitStore extends KeyValueStore {
   /** Writes all keys on all members, or none. With `clockErrorMs`, resolves with the commit timestamp. */
   putAll<T extends object>(
@@ -43,6 +46,7 @@ export interface CommitStore extends KeyValueStore {
   now(): TimeInterval;
 }
 
+/** The store interface that each protocol offers. */
 export interface Stores {
   raft: ConsensusStore;
   'multi-paxos': ConsensusStore;
@@ -58,6 +62,7 @@ export interface Stores {
   '2pc': CommitStore;
   '3pc': CommitStore;
 }
+/** A protocol that a cluster can run. */
 export type ProtocolName = keyof Stores;
 
 /** `peer`: the protocol has no lasting roles. `recovering`: a replica that does not serve at present. */
@@ -87,8 +92,10 @@ export interface Member {
   close(): Promise<void>;
 }
 
+/** One member of a cluster, with its protocol's store interface. */
 export type Cluster<Protocol extends ProtocolName = ProtocolName> = Stores[Protocol] & Member;
 
+/** What a cluster member reports for logging. */
 export type ClusterEvent =
   /** This member has stopped by itself, as when its disk is full. */
   | { readonly type: 'stopped'; readonly member: number; readonly failure: ClusterFailure }

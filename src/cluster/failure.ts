@@ -11,8 +11,10 @@ const messages = {
   disk: 'the storage failed, and this member has stopped',
   closed: 'this member has stopped',
 };
+/** The cause of a `ClusterFailure`. */
 export type ClusterFailureReason = keyof typeof messages;
 
+/** The error of a cluster call that failed. */
 export class ClusterFailure extends Error {
   override readonly name = 'ClusterFailure';
   readonly reason: ClusterFailureReason;

@@ -9,6 +9,7 @@ import { Host } from './host.ts';
 import { protocols } from './protocols/table.ts';
 import { settingsOf } from './settings.ts';
 
+/** The protocols that a cluster can run. */
 export const protocolNames = Object.keys(protocols) as readonly ProtocolName[];
 
 /** @internal */

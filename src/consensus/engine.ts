@@ -60,6 +60,7 @@ export interface EngineHost<Change, Own = never> {
   ask(effect: Own): void;
 }
 
+/** What a consensus protocol implements in order to run under the common driver. */
 export interface Engine<Change> {
   /** Who orders at present; `nobody` while unknown. It is a hint whom to ask, never a proof. */
   readonly leaderId: MemberId;

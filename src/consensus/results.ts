@@ -21,6 +21,7 @@ export type Refusal =
   /** No honest member sends this. */
   | { readonly reason: 'acknowledges-unknown' };
 
+/** Whether an engine accepted an input, or why not. */
 export type StepResult = { readonly ok: true } | ({ readonly ok: false } & Refusal);
 
 /** `index` says where it will be committed, if at all. Only the leader knows it. */

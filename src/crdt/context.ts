@@ -26,6 +26,7 @@ export function opKey({ replicaId, counter }: OpId): string {
   return `${replicaId}.${String(counter)}`;
 }
 
+/** The replica id, operation counter and clock with which a CRDT writes. */
 export interface Context {
   readonly replicaId: ReplicaId;
   /** Shared by all values of the log that `replicaId` writes. */

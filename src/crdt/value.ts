@@ -7,6 +7,7 @@ import { decode, isShortAscii, Writer, type Reader } from '../base/codec.ts';
 import { assert } from '../base/assert.ts';
 import { toWellFormed } from './text/surrogates.ts';
 
+/** What registers, sets and lists can hold: JSON and bytes. */
 export type Value =
   | null
   | boolean

@@ -8,6 +8,7 @@ import { Membership } from '../membership/membership.ts';
 import { deviceKeyBytes } from '../membership/record.ts';
 import { nobleCrypto as crypto } from '../sync/crypto.ts';
 
+/** The options of `createMembership`. */
 export interface MembershipOptions {
   /** The same on all members. Records of another group are refused. */
   readonly group: string;

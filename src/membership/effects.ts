@@ -9,6 +9,7 @@ import type { Counters, TraceEvent } from '../base/trace.ts';
 import type { decodeRecord, MemberRecord, Profile } from './record.ts';
 import type { MemberState } from './table.ts';
 
+/** The configuration of `Membership`. */
 export interface MembershipConfig {
   readonly spaceId: SpaceId;
   readonly replicaId: ReplicaId;
@@ -43,6 +44,7 @@ export interface MembershipConfig {
 /** Names one question to the outside; its answer carries the same token. */
 export type MembershipToken = number;
 
+/** An event that the host passes to `Membership`. */
 export type MembershipInput =
   /**
    * Time has passed. This comes about four times a second, and the gaps between ticks tell us
@@ -67,6 +69,7 @@ export type MembershipInput =
   /** We leave. Our farewell was signed earlier: a page that closes waits for nobody. */
   | { readonly type: 'leave' };
 
+/** What `Membership` asks its host to do. */
 export type MembershipEffect =
   | { readonly type: 'sign'; readonly token: MembershipToken; readonly message: Uint8Array }
   | {

@@ -47,6 +47,7 @@ import { HeartbeatMonitor } from './heartbeat-monitor.ts';
 
 const noBytes = new Uint8Array();
 
+/** Gossip membership with phi-accrual failure detection, without I/O. */
 export class Membership {
   /** What was refused or dropped, by reason. */
   readonly refusals: Counters;

@@ -17,6 +17,7 @@
 import { checkType } from '../base/arguments.ts';
 import { assert } from '../base/assert.ts';
 
+/** The configuration of the phi-accrual failure detector. */
 export interface PhiConfig {
   /** How many intervals are remembered. */
   readonly windowMax: number;

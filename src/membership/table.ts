@@ -16,6 +16,7 @@ import type { Suspicion } from './suspicion.ts';
 /** `alive` and `suspect` are present; `left` said goodbye, `dead` did not answer. */
 export type MemberState = 'alive' | 'suspect' | 'left' | 'dead';
 
+/** One row of the membership table. */
 export interface Member {
   readonly replicaId: ReplicaId;
   state: MemberState;

@@ -6,6 +6,7 @@
 import { assert } from '../base/assert.ts';
 import type { MemberId } from '../consensus/member.ts';
 
+/** What a replication core asks its host to do. */
 export type Effect<Change, Outcome> =
   /** Write the changes in one transaction, then call `persisted(token)`. One at a time. */
   | { readonly type: 'persist'; readonly token: number; readonly changes: readonly Change[] }

@@ -9,6 +9,7 @@ import { openInstance } from './tab/instances.ts';
 import { openInPage } from './tab/open-in-page.ts';
 
 export * from './exports.ts';
+/** The options of `openSpace`. */
 export type OpenOptions = DeclaredOptions<BrowserOptions>;
 
 interface BrowserOptions extends SpaceOptions {

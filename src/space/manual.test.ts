@@ -12,9 +12,7 @@ test('the manual shows the examples as they are, and no other code', async () =>
   const shown = [...manual.matchAll(/^( *)```(?:html|ts|js)\n(.*?)^ *```$/gms)].map(
     ([, indent = '', code = '']) => code.replaceAll(new RegExp(`^${indent}`, 'gm'), ''),
   );
-  expect(shown).toEqual(
-    await Promise.all(programs.map(name => textOf(`examples/${name}`))),
-  );
+  expect(shown).toEqual(await Promise.all(programs.map(name => textOf(`examples/${name}`))));
 });
 
 test.each(programs)(

@@ -9,6 +9,7 @@ import { Space } from './space.ts';
 
 export * from './exports.ts';
 
+/** The options of `openSpace`. */
 export type OpenOptions = DeclaredOptions<NodeOptions>;
 
 interface NodeOptions extends SpaceOptions {

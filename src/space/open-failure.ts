@@ -18,6 +18,7 @@ const words: Readonly<Record<OpenFailureReason, string>> = {
   unsupported: 'this browser lacks what it needs',
 };
 
+/** The error of a space that could not be opened. */
 export class OpenFailure extends Error {
   override readonly name = 'OpenFailure';
   readonly reason: OpenFailureReason;

@@ -10,6 +10,7 @@ import { isolated } from './edits.ts';
 import type { SpaceRuntime } from './runtime/space-runtime.ts';
 import type { Transient } from './transient/transient.ts';
 
+/** A member who has the space open. */
 export interface Present extends Profile {
   /** The id of this tab or process, for as long as the space is open in it. */
   readonly id: ReplicaId;

@@ -32,6 +32,7 @@ import { overlayOf } from './transient/overlay.ts';
 import { Transient } from './transient/transient.ts';
 import { until } from './until.ts';
 
+/** Which copies `whenDelivered` waits for. */
 export interface DeliveryOptions extends WaitOptions {
   /** How many other devices must have stored the edits. By default 1. */
   readonly devices?: number;
@@ -39,6 +40,7 @@ export interface DeliveryOptions extends WaitOptions {
   readonly mailbox?: boolean;
 }
 
+/** Which sources `whenSynced` waits for. */
 export interface SyncOptions extends WaitOptions {
   /** Everything that the mailbox holds is enough, if it is on. Needs the option `mailbox` of `openSpace`. */
   readonly mailbox?: boolean;

@@ -4,6 +4,7 @@
  */
 import type { SyncStatus } from '../replica/status.ts';
 
+/** The state of a space's storage, connections and copies. */
 export interface SpaceStatus {
   /** How many other tabs and processes are there now. */
   readonly peers: number;

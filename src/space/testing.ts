@@ -10,6 +10,7 @@ import { MemoryNetwork } from './process/memory-network.ts';
 import { openInFolder } from './process/open-in-folder.ts';
 import { Space } from './space.ts';
 
+/** The options of a space on a test network. */
 export interface TestSpaceOptions {
   /** By default, the link of the first space that was opened on this network. */
   readonly link?: string | undefined;

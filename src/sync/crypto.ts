@@ -13,6 +13,7 @@ import type { Crypto } from '../base/ports.ts';
 const [blank, hasher] = [sha256.create(), sha256.create()];
 const digestOf = (bytes: Uint8Array): Uint8Array => blank._cloneInto(hasher).update(bytes).digest();
 
+/** Synchronous hashing in plain JavaScript. */
 export const nobleCrypto: Crypto = {
   sha256: digestOf,
   hashParts: (label, parts) => {

@@ -18,6 +18,7 @@ export const shortDigits = 2 * shortBytes;
 /** The beginning of a hash or a key: `shortDigits` of hex. */
 export type Short = string;
 
+/** What one side of a Merkle comparison says about a subtree. */
 export type MerkleItem =
   /** My keys that begin with `prefix` have this hash together. */
   | { readonly type: 'hash'; readonly prefix: Prefix; readonly hash: Short }
@@ -33,12 +34,14 @@ export type MerkleItem =
 
 const codes = { hash: 0, children: 1, keys: 2, surplus: 3 } as const;
 
+/** Encodes a message of a Merkle comparison. */
 export function encodeMerkleItems(items: readonly MerkleItem[]): Uint8Array<ArrayBuffer> {
   const writer = new Writer();
   writeMerkleItems(writer, items);
   return writer.finish();
 }
 
+/** Decodes a message of a Merkle comparison, or says why the bytes are invalid. */
 export function decodeMerkleItems(bytes: Uint8Array): Decoded<MerkleItem[]> {
   return decode(bytes, readMerkleItems);
 }

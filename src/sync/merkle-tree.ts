@@ -42,6 +42,7 @@ import {
   type Subtree,
 } from './merkle-nodes.ts';
 
+/** A hash tree over a set of keys, for finding where two sets differ. */
 export class MerkleTree {
   readonly #crypto: Crypto;
   #root: Packed | Inner;

@@ -25,6 +25,7 @@ import { shortBytes, shortDigits, type MerkleItem, type Short } from './merkle-m
 import { bucketKeysMax, type Key, type Prefix, type Subtree } from './merkle-nodes.ts';
 import type { MerkleTree } from './merkle-tree.ts';
 
+/** The reply to a round of a Merkle comparison, and the differences found. */
 export interface WalkAnswer {
   /** What to send back; empty if the walk ends here. */
   readonly items: readonly MerkleItem[];
@@ -46,6 +47,7 @@ export function beginDifferent(tree: MerkleTree): MerkleItem[] {
   return [describe('', tree.root)];
 }
 
+/** Answers one round of a Merkle comparison. */
 export function answerWalk(tree: MerkleTree, items: readonly MerkleItem[]): WalkAnswer {
   const answer = new Answer();
   const lacks: Short[] = [];

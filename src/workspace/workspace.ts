@@ -17,6 +17,7 @@ import { addFolder, foldersTree, moveInto, rowsOf } from './model/folders.ts';
 import { beginPoll } from './model/poll.ts';
 import { stable } from './stable.ts';
 
+/** The handle type of each kind of document. */
 export interface DocumentHandles {
   readonly page: PageHandle;
   readonly board: BoardHandle;
@@ -25,6 +26,7 @@ export interface DocumentHandles {
 }
 const handles = { page: PageHandle, board: BoardHandle, poll: PollHandle, bookings: SheetHandle };
 
+/** A document in the workspace's list. */
 export interface DocumentEntry {
   readonly id: string;
   /** `unknown`: a newer version created it, and it cannot be opened. */
@@ -35,6 +37,7 @@ export interface DocumentEntry {
   readonly folder: readonly string[];
 }
 
+/** The options of `workspace.create`. */
 export interface CreateOptions {
   /** Folder names, outermost first. Missing folders are created. */
   readonly folder?: readonly string[];
@@ -42,6 +45,7 @@ export interface CreateOptions {
   readonly columns?: readonly string[];
 }
 
+/** Lists, opens and creates the app's documents in a space. */
 export class Workspace {
   /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
   readonly [Symbol.toStringTag] = 'Workspace';

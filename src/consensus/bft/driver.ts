@@ -7,6 +7,7 @@ import type { Decision } from './decisions.ts';
 import type { BftConfig, BftEngine } from './engine.ts';
 import type { Signing } from './outside.ts';
 
+/** The configuration of a Byzantine fault tolerant engine's driver. */
 export type BftDriverConfig = EngineDriverConfig & Pick<BftConfig, 'hash'>;
 type Surface = Pick<BftEngine, 'time' | 'signed' | 'verified' | 'next' | 'round' | 'voters' | 'chain'>;
 

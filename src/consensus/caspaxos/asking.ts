@@ -5,6 +5,7 @@ import type { AcceptorAnswer } from './acceptor.ts';
 import { Proposer, type ProposerMode, type ProposerStep } from './proposer.ts';
 import { decodeRegister, emptyRegister, encodeRegister, type RegisterState } from './register-state.ts';
 
+/** A read or a possibly conditional write of a CASPaxos register. */
 export type RegisterAsk =
   | { readonly type: 'read'; readonly key: string }
   | {
@@ -15,6 +16,7 @@ export type RegisterAsk =
       readonly ifVersion?: number;
     };
 
+/** The answer to a `RegisterAsk`. */
 export type RegisterOutcome =
   | {
       readonly ok: true;

@@ -23,6 +23,7 @@ import type { ProposerMode, ProposerStep } from './proposer.ts';
 import { decodeRegister, registerBytesMax } from './register-state.ts';
 import type { RegisterChange, StoredRegisters } from './storage.ts';
 
+/** The configuration of `Registers`. */
 export interface RegistersConfig {
   readonly id: MemberId;
   /** All who accept, this one included. */
@@ -44,6 +45,7 @@ const reservedAtOnce = 1000;
 /** Registers that others may make us hold. */
 export const registersMax = 4096;
 
+/** What `Registers` asks its host to do. */
 export type RegistersEffect =
   /** One transaction, one at a time; `persisted(token)` comes back when it has reached the disk. */
   | { readonly type: 'persist'; readonly token: number; readonly changes: readonly RegisterChange[] }
@@ -57,6 +59,7 @@ interface Addressed {
   readonly message: RegisterMessage;
 }
 
+/** One member of a leaderless key-value store on CASPaxos. */
 export class Registers {
   readonly id: MemberId;
   readonly #config: RegistersConfig;

@@ -13,12 +13,14 @@ import { Journal, type CommitEffect, type CommitRecord } from './journal.ts';
 import { coordinatorOf, decodeCommitMessage, type TransactionId } from './messages.ts';
 import { Participant, type ParticipantState } from './participant.ts';
 
+/** The state of a transaction at one member, and whom it waits for. */
 export interface CommitStatus {
   readonly state: CoordinatorState | ParticipantState;
   /** For a coordinator, whose answer is missing. For a participant, who blocks it. */
   readonly waitingFor: readonly MemberId[];
 }
 
+/** One member of two-phase or three-phase commit, as coordinator and participant. */
 export class AtomicCommit {
   readonly #id: MemberId;
   readonly #journal = new Journal();

@@ -2,6 +2,7 @@ import type { Clock } from '../../base/ports.ts';
 import type { IntervalClock } from '../../clocks/interval-clock.ts';
 import type { MemberId } from '../member.ts';
 
+/** The configuration of `AtomicCommit`. */
 export interface CommitConfig {
   readonly id: MemberId;
   readonly clock: Pick<Clock, 'monotonicMs'>;

@@ -46,11 +46,13 @@ export interface CommitChange {
   readonly key: string;
   readonly record: CommitRecord | undefined;
 }
+/** Applies a persisted change to commit records in memory. */
 export function changeCommits(disk: Map<string, CommitRecord>, { key, record }: CommitChange): void {
   if (record === undefined) disk.delete(key);
   else disk.set(key, record);
 }
 
+/** What `AtomicCommit` asks its host to do. */
 export type CommitEffect =
   | { readonly type: 'send'; readonly to: MemberId; readonly bytes: Uint8Array }
   /** Write these atomically, then call `persisted(token)`. There is one such write at a time. */

@@ -10,6 +10,7 @@ export type TransactionId = `${MemberId}.${number}`;
 export const coordinatorOf = (id: TransactionId): MemberId => Number(id.slice(0, id.indexOf('.')));
 export const sequenceOf = (id: TransactionId): number => Number(id.slice(id.indexOf('.') + 1));
 
+/** The decision on a distributed transaction. */
 export type CommitOutcome = 'commit' | 'abort';
 
 /** What a participant is asked to prepare. */

@@ -31,6 +31,7 @@ import { Reads } from './reads.ts';
 import { Requests } from './requests.ts';
 import { decodePiece, encodePiece, PieceReceiver, PieceSender, type PieceFrame } from './snapshot-pieces.ts';
 
+/** The configuration that the drivers of all engines share. */
 export interface EngineDriverConfig {
   readonly id: MemberId;
   readonly random: Random;

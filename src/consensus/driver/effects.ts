@@ -2,6 +2,7 @@
 import type { MemberId } from '../member.ts';
 import type { Result } from '../machine/commands.ts';
 
+/** A command's result, or that it is unknown whether it took effect. */
 export type Outcome =
   | { readonly ok: true; readonly result: Result }
   /**

@@ -20,6 +20,7 @@ import type { Machine } from './machine.ts';
 import { Watch } from './watch.ts';
 
 export const isolationLevels = ['serializable', 'snapshot', 'read-committed'] as const;
+/** The isolation level of a store transaction. */
 export type Isolation = (typeof isolationLevels)[number];
 
 /** One operation of the command is the head's. */

@@ -27,6 +27,7 @@ export interface Version {
   readonly createdRevision: number;
 }
 
+/** A condition of a transaction. */
 export type Comparison =
   /** The key was last written by this revision; 0 if it does not exist. */
   | { readonly type: 'revision'; readonly key: string; readonly revision: number }
@@ -43,6 +44,7 @@ export type Operation =
   | { readonly type: 'delete'; readonly key: string }
   | { readonly type: 'get'; readonly key: string };
 
+/** A client's request to the state machine. */
 export type Command =
   /** Changes nothing, and keeps the session alive. */
   | { readonly type: 'nothing' }
@@ -71,6 +73,7 @@ export type Command =
     }
   | { readonly type: 'confirm' | 'cancel'; readonly wish: string };
 
+/** An entry of the replicated log, as the state machine applies it. */
 export type LogEntry =
   /**
    * This much of the leader's monotonic time has passed since it began to lead, or since its last
@@ -89,6 +92,7 @@ export type LogEntry =
       readonly command: Command;
     };
 
+/** The outcome of a booking request. */
 export type WishState =
   | { readonly type: 'reserved' | 'confirmed'; readonly place: number }
   /**
@@ -115,6 +119,7 @@ export type Refusal =
   /** A field is outside its limits, such as a key that is too long. It never reached the log. */
   | 'malformed';
 
+/** The state machine's answer to a `Command`. */
 export type Result =
   | { readonly type: 'done' }
   | {
@@ -136,8 +141,10 @@ export type Result =
 export const done: Result = { type: 'done' };
 export const refused = (reason: Refusal): Result => ({ type: 'refused', reason });
 
+/** A command with conditions, and operations for either outcome. */
 export type Transaction = Extract<Command, { type: 'transaction' }>;
 
+/** A command that runs `operations` if all comparisons hold, and `otherwise` if not. */
 export function transaction(
   comparisons: readonly Comparison[],
   operations: readonly Operation[],
@@ -153,8 +160,10 @@ export function transaction(
   }
   return { type: 'transaction', comparisons, operations, otherwise };
 }
+/** A command that writes a key unconditionally. */
 export const put = (key: string, value: Uint8Array): Transaction =>
   transaction([], [{ type: 'put', key, value }]);
+/** A command that deletes a key unconditionally. */
 export const remove = (key: string): Transaction => transaction([], [{ type: 'delete', key }]);
 /** Writes if the key was last written by `revision`; otherwise the answer says what the key has. */
 export const compareAndSet = (key: string, revision: number, value: Uint8Array): Transaction =>

@@ -38,6 +38,7 @@ const commandTypes = [
 const comparisonTypes = ['revision', 'value', 'holds'] as const;
 const operationTypes = ['put', 'delete', 'get'] as const;
 
+/** Encodes a `LogEntry`. */
 export function encodeEntry(entry: LogEntry): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(version).byte(entryTypes.indexOf(entry.type));
   switch (entry.type) {
@@ -60,6 +61,7 @@ export function encodeEntry(entry: LogEntry): Uint8Array<ArrayBuffer> {
   return writer.finish();
 }
 
+/** Decodes a `LogEntry`, or says why the bytes are invalid. */
 export function decodeEntry(bytes: Uint8Array): Decoded<LogEntry> {
   if (bytes.length > commandBytesMax) return { ok: false, reason: 'too large' };
   return decode(bytes, reader => {

@@ -11,6 +11,7 @@
 import { assert } from '../../base/assert.ts';
 import type { Clock } from '../../base/ports.ts';
 
+/** The clock drift and jumps that a lease's holder allows for. */
 export interface LeaseBounds {
   /**
    * How much two monotonic clocks may differ in rate, in thousandths each. A quartz has 0.1, and a
@@ -25,6 +26,7 @@ export interface LeaseBounds {
 }
 export const leaseBoundsDefault: LeaseBounds = { driftPermille: 5, jumpMs: 500 };
 
+/** A holder's conservative view of how long its lease lasts. */
 export class HeldLease {
   readonly #clock: Clock;
   readonly #ttlMs: number;

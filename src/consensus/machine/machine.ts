@@ -47,6 +47,7 @@ export type Applied =
 const snapshotVersion = 1;
 const nothing: Applied = { type: 'nothing' };
 
+/** The deterministic state machine that every consensus engine replicates. */
 export class Machine {
   #index = 0;
   #nowMs = 0;

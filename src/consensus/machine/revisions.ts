@@ -22,6 +22,7 @@ import type { KeyRange, Operation, Version } from './commands.ts';
 /** About what a version takes beside its key and value. */
 const versionOverheadBytes = 64;
 
+/** The keys of a range at one revision, or why they cannot be read. */
 export type RangeRead =
   | {
       readonly ok: true;

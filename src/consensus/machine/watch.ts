@@ -6,10 +6,12 @@
 import type { KeyRange, Version } from './commands.ts';
 import type { Revisions } from './revisions.ts';
 
+/** A watch's next changes, unless compaction has dropped them. */
 export type Watched =
   | { readonly ok: true; readonly changes: readonly Version[] }
   | { readonly ok: false; readonly reason: 'compacted'; readonly compactedRevision: number };
 
+/** A cursor over the changes of a key range, in revision order. */
 export class Watch {
   readonly #range: KeyRange;
   #upTo: number;

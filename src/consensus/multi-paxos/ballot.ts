@@ -4,6 +4,7 @@
  */
 import { nobody, type MemberId } from '../member.ts';
 
+/** A Paxos ballot number, made unique by its owner. */
 export interface Ballot {
   readonly round: number;
   readonly owner: MemberId;

@@ -11,8 +11,10 @@ import { MultiPaxosEngine } from './engine.ts';
 import type { Members } from './members.ts';
 import { changeSlots, MemorySlots, type Accepted, type SlotChange, type StoredSlots } from './slots.ts';
 
+/** What `MultiPaxosDriver` asks its host to do. */
 export type MultiPaxosDriverEffect = EngineDriverEffect<SlotChange>;
 
+/** Runs the replicated state machine on Multi-Paxos. */
 export class MultiPaxosDriver extends EngineDriver<SlotChange, MultiPaxosEngine> {
   constructor(config: EngineDriverConfig, stored: StoredSlots, nowMs: number) {
     super(config, (host, before) => new MultiPaxosEngine(config, stored, host, before), nowMs);

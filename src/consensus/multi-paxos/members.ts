@@ -13,6 +13,7 @@ export interface Voters {
   readonly ids: readonly MemberId[];
 }
 
+/** Which members vote on which Multi-Paxos slots. */
 export interface Members {
   /** w: the same for all and for good, so it is founded with the group. */
   readonly window: number;

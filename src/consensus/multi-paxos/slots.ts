@@ -53,6 +53,7 @@ export interface StoredSlots {
   readonly accepted: readonly Accepted[];
 }
 
+/** A Multi-Paxos acceptor's promise and accepted values, in memory. */
 export class MemorySlots {
   promised: Ballot = noBallot;
   decidedTo = 0;
@@ -110,6 +111,7 @@ export class MemorySlots {
   }
 }
 
+/** Applies a persisted change to Multi-Paxos slots in memory. */
 export function changeSlots(slots: MemorySlots, change: SlotChange): void {
   const { promised, decidedTo, accepted, kept } = change;
   if (promised !== undefined) slots.promised = promised;

@@ -9,8 +9,10 @@ import { PbftEngine } from './engine.ts';
 import { changePbftLog, PbftLog, type PbftChange, type StoredPbftLog } from './log.ts';
 import type { PbftVote } from './messages.ts';
 
+/** What `PbftDriver` asks its host to do. */
 export type PbftDriverEffect = EngineDriverEffect<PbftChange, Signing<PbftVote>>;
 
+/** Runs the replicated state machine on PBFT. */
 export class PbftDriver extends BftDriver<PbftChange, PbftEngine, PbftVote> {
   constructor(config: BftDriverConfig, stored: StoredPbftLog, nowMs: number) {
     super(config, (...wiring) => new PbftEngine(config, stored, ...wiring), nowMs);

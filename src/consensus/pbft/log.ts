@@ -26,6 +26,7 @@ export interface PbftChange extends DecisionChange {
   readonly newView?: NewView;
 }
 
+/** What a PBFT replica reads from its storage when it starts. */
 export interface StoredPbftLog extends StoredDecisions {
   readonly view: number;
   readonly newView: NewView;
@@ -33,6 +34,7 @@ export interface StoredPbftLog extends StoredDecisions {
   readonly slots: readonly Slot[];
 }
 
+/** A PBFT replica's view, checkpoint and slots, in memory. */
 export class PbftLog extends DecisionLog {
   view = 0;
   /** The last view that began here. While `view` is higher, a view change is in progress. */
@@ -54,6 +56,7 @@ export class PbftLog extends DecisionLog {
   }
 }
 
+/** Applies a persisted change to a PBFT log in memory. */
 export function changePbftLog(log: PbftLog, change: PbftChange): void {
   const { accepted, prepared, stable, view, newView } = change;
   if (accepted !== undefined) {

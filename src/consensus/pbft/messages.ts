@@ -22,6 +22,7 @@ export interface Assignment {
   readonly sequence: number;
   readonly digest: ValueId;
 }
+/** A signed prepare or commit. */
 export interface PbftVote extends Assignment {
   readonly type: 'prepare' | 'commit';
   readonly signature: Uint8Array;

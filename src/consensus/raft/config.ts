@@ -7,6 +7,7 @@ import type { Random } from '../../base/ports.ts';
 import { entryBytes, type Entry } from './entry.ts';
 import type { MemberId } from '../member.ts';
 
+/** The configuration of `Raft`. */
 export interface RaftConfig {
   readonly id: MemberId;
   /**

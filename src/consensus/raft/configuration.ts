@@ -14,6 +14,7 @@
 import type { MemberId } from '../member.ts';
 import type { JointQuorum } from './quorum.ts';
 
+/** The voters and learners of a Raft group. */
 export interface Configuration extends JointQuorum {
   /** They receive the log but do not vote. Ascending, disjoint from the voters. */
   readonly learners: readonly MemberId[];
@@ -23,6 +24,7 @@ export interface Configuration extends JointQuorum {
   readonly autoLeave: boolean;
 }
 
+/** A change of one member of a Raft group. */
 export type MemberChange =
   /** `add-voter` promotes a learner too, and `add-learner` demotes a voter. */
   | { readonly type: 'add-voter' | 'add-learner' | 'remove'; readonly id: MemberId }

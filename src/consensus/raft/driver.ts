@@ -14,6 +14,7 @@ import { changeLog, type LogChange } from './log-change.ts';
 import { MemoryLogStorage, type StoredLog } from './log-storage.ts';
 import type { Status } from './status.ts';
 
+/** The configuration of Raft's `Driver`. */
 export interface DriverConfig extends EngineDriverConfig {
   /** See `RaftConfig.priority`. */
   readonly priority?: number;
@@ -25,6 +26,7 @@ export interface DriverConfig extends EngineDriverConfig {
   /** Of all entries that are in flight to one member. */
   readonly inflightBytesMax?: number;
 }
+/** What Raft's `Driver` asks its host to do. */
 export type DriverEffect = EngineDriverEffect<LogChange>;
 
 /**
@@ -124,6 +126,7 @@ export function inheritedLog(log: StoredLog): StoredLog {
   return { ...log, hardState: { ...log.hardState, votedFor: nobody } };
 }
 
+/** Raft's driver and storage, for code that works with any engine. */
 export const raft: EngineKind<LogChange, MemoryLogStorage, Driver> = {
   founded: voters => MemoryLogStorage.restored(foundingLog(voters)),
   empty: () => new MemoryLogStorage(),

@@ -21,6 +21,7 @@ export type Proposal =
   | { readonly type: 'normal'; readonly data: Uint8Array }
   | { readonly type: 'configuration'; readonly change: ConfigurationChange };
 
+/** An entry of the Raft log. */
 export type Entry = Proposal & EntryId;
 
 /**

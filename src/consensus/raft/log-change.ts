@@ -5,6 +5,7 @@
 import type { Entry, HardState, Snapshot } from './entry.ts';
 import type { MemoryLogStorage } from './log-storage.ts';
 
+/** One atomic write to Raft's storage. */
 export interface LogChange {
   readonly hardState?: HardState;
   /** Comes from a leader, and replaces everything that was there. */
@@ -15,6 +16,7 @@ export interface LogChange {
   readonly kept?: { readonly snapshot: Snapshot; readonly compactTo: number };
 }
 
+/** Applies a persisted change to a Raft log in memory. */
 export function changeLog(log: MemoryLogStorage, { hardState, snapshot, entries, kept }: LogChange): void {
   if (hardState !== undefined) log.hardState = hardState;
   if (snapshot !== undefined) log.applySnapshot(snapshot);

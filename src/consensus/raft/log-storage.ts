@@ -44,6 +44,7 @@ export interface StoredLog {
 
 const nothingVoted: HardState = { term: 0, votedFor: nobody, commitIndex: 0 };
 
+/** Raft's log and hard state, in memory. */
 export class MemoryLogStorage implements LogStorage {
   hardState: HardState = nothingVoted;
   configuration: Configuration = emptyConfiguration;

@@ -113,6 +113,7 @@ export interface CommitNotice extends Envelope {
   readonly indexTerm: number;
 }
 
+/** A Raft message. */
 export type Message =
   | VoteRequest
   | VoteResponse

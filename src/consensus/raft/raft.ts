@@ -30,6 +30,7 @@ import { step, tick } from './step.ts';
 
 type Draft<T> = { -readonly [K in keyof T]: T[K] };
 
+/** The Raft core, without I/O: messages and ticks go in, and a `Ready` comes out. */
 export class Raft {
   readonly #state: RaftState;
   #softState: SoftState;

@@ -12,11 +12,13 @@ import type { MemberId } from '../member.ts';
 import type { Message } from './messages.ts';
 import type { ReadState, Role } from './state.ts';
 
+/** The Raft state that need not be stored. */
 export interface SoftState {
   readonly leaderId: MemberId;
   readonly role: Role;
 }
 
+/** What the Raft core asks its host to store, send and apply. */
 export interface Ready {
   /** Present if it changed. It is not kept. */
   readonly softState?: SoftState;
@@ -36,6 +38,7 @@ export interface Ready {
   readonly apply?: ApplyWork;
 }
 
+/** What to store, and the responses to send once it is durable. */
 export interface PersistWork {
   readonly hardState?: HardState;
   readonly entries: readonly Entry[];
@@ -57,6 +60,7 @@ export interface PersistDone {
   readonly snapshot?: Snapshot;
 }
 
+/** Committed entries to apply, and the message that reports completion. */
 export interface ApplyWork {
   readonly entries: readonly Entry[];
   readonly done: ApplyDone;

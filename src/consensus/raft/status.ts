@@ -5,6 +5,7 @@ import { leaseHolds } from './leader.ts';
 import type { ProgressState } from './progress.ts';
 import type { RaftState, Role } from './state.ts';
 
+/** A Raft leader's view of one follower's progress. */
 export interface MemberStatus {
   readonly state: ProgressState;
   readonly matchIndex: number;
@@ -19,6 +20,7 @@ export interface MemberStatus {
   readonly inflightFull: boolean;
 }
 
+/** A Raft member's state, for inspection. */
 export interface Status {
   readonly id: MemberId;
   readonly term: number;

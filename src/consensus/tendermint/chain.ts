@@ -64,6 +64,7 @@ export function sayAlso(said: Said, { vote, proposal, locked, valid, value }: Sa
   };
 }
 
+/** A Tendermint member's decisions and own votes, in memory. */
 export class MemoryChain extends DecisionLog {
   said: Said | undefined = undefined;
 
@@ -84,6 +85,7 @@ export class MemoryChain extends DecisionLog {
   }
 }
 
+/** Applies a persisted change to a Tendermint chain in memory. */
 export function changeChain(chain: MemoryChain, change: ChainChange): void {
   if (change.said !== undefined) chain.say(change.said);
   changeDecisions(chain, change);

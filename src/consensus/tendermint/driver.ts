@@ -10,9 +10,12 @@ import { changeChain, MemoryChain, type ChainChange, type StoredChain } from './
 import { TendermintEngine } from './engine.ts';
 import type { SignedVote } from './messages.ts';
 
+/** What `TendermintDriver` asks its host to do. */
 export type TendermintDriverEffect = EngineDriverEffect<ChainChange, Signing<SignedVote>>;
+/** The configuration of `TendermintDriver`. */
 export type TendermintDriverConfig = BftDriverConfig;
 
+/** Runs the replicated state machine on Tendermint. */
 export class TendermintDriver extends BftDriver<ChainChange, TendermintEngine, SignedVote> {
   constructor(config: TendermintDriverConfig, stored: StoredChain, nowMs: number) {
     super(config, (...wiring) => new TendermintEngine(config, stored, ...wiring), nowMs);

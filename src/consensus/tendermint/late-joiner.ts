@@ -16,6 +16,7 @@ export interface Certificate {
   readonly next: Weights;
   readonly signed: ReadonlySet<MemberId>;
 }
+/** The certificate from which a late joiner verifies later ones. */
 export type Trusted = Pick<Certificate, 'height' | 'timeMs' | 'next'>;
 
 /** `not-enough`: true perhaps, but one in between is needed first. */

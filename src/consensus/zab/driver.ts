@@ -10,8 +10,10 @@ import { ZabEngine } from './engine.ts';
 import { changeHistory, History, type HistoryChange, type StoredHistory } from './history.ts';
 import type { Server } from './server.ts';
 
+/** What `ZabDriver` asks its host to do. */
 export type ZabDriverEffect = EngineDriverEffect<HistoryChange>;
 
+/** Runs the replicated state machine on Zab. */
 export class ZabDriver extends EngineDriver<HistoryChange, ZabEngine> {
   constructor(config: EngineDriverConfig, stored: StoredHistory, nowMs: number) {
     super(config, (host, before) => new ZabEngine(config, stored, host, before), nowMs);
@@ -48,6 +50,7 @@ export function foundingHistory(voters: readonly MemberId[]): StoredHistory {
 /** The store of a member that joins: the leader sends it everything. */
 export const emptyHistory = (): StoredHistory => new History().stored();
 
+/** Zab's driver and storage, for code that works with any engine. */
 export const zab: EngineKind<HistoryChange, History, ZabDriver> = {
   founded: voters => History.restored(foundingHistory(voters)),
   empty: () => new History(),

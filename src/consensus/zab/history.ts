@@ -50,6 +50,7 @@ export interface StoredHistory {
 
 const nothingCompacted = { index: 0, zxid: noZxid };
 
+/** A Zab server's epochs and transactions, in memory. */
 export class History {
   /** No leader of an earlier epoch is heard. Never falls. */
   acceptedEpoch = 0;
@@ -184,6 +185,7 @@ export class History {
   }
 }
 
+/** Applies a persisted change to a Zab history in memory. */
 export const changeHistory = (history: History, change: HistoryChange): void => {
   history.change(change);
 };

@@ -15,6 +15,7 @@ import type { History, Model, Operation } from './operation.ts';
 import { search } from './search.ts';
 import { validateHistory } from './validate.ts';
 
+/** The result of a linearizability check. */
 export type Verdict =
   /**
    * `order`: a linearization of the whole history, as indexes into it. Without those that had no
@@ -25,6 +26,7 @@ export type Verdict =
   /** `objects`: those whose search was given up. */
   | { readonly type: 'unknown'; readonly objects: readonly string[]; readonly steps: number };
 
+/** The evidence that a history has no linearization. */
 export interface NotLinearizable {
   readonly type: 'not-linearizable';
   /** The object on which it shows; the first one, if on several. */

@@ -27,6 +27,7 @@ export interface Operation<Input, Output> {
   readonly returnedAt: number | undefined;
 }
 
+/** The recorded operations of concurrent clients. */
 export type History<Input, Output> = readonly Operation<Input, Output>[];
 
 /**

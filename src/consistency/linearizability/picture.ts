@@ -50,6 +50,7 @@ text { fill: #e8e0d6 }
 .place { fill: #b9dbf5 }
 }`;
 
+/** Draws a counterexample's timeline as SVG. */
 export function drawPicture(story: Story): string {
   const { title, sentence, operations, placed } = story;
   const layout = layOut(operations, placed, labelOf, [margin + laneLabelWidth, head]);

@@ -11,6 +11,7 @@
 import { assert } from '../../base/assert.ts';
 import type { History, Operation } from './operation.ts';
 
+/** Builds a history from invocations and responses. */
 export class HistoryRecorder<Input, Output> {
   readonly #operations: (Operation<Input, Output> | undefined)[] = [];
   readonly #open = new Map<number, number>();

@@ -32,6 +32,7 @@ const budgetDefault = 1 << 23;
  */
 const shareOfCheck = 1 / 128;
 
+/** Reduces a history that is not linearizable to a smaller counterexample. */
 export function shrink<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: History<Input, Output>,

@@ -24,6 +24,7 @@ export type Role =
   /** Neither: it returned later, or had no effect. */
   | { readonly type: 'unplaced' };
 
+/** The explanation of a counterexample, in words. */
 export interface Story {
   readonly title: string;
   readonly sentence: string;
@@ -33,6 +34,7 @@ export interface Story {
   readonly placed: readonly Told[];
 }
 
+/** Explains why a history is not linearizable. */
 export function tell<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: History<Input, Output>,

@@ -22,6 +22,7 @@ interface Transaction {
   hasOut: boolean;
 }
 
+/** A multi-version transaction scheduler with snapshot isolation, optionally serializable. */
 export class SnapshotIsolation implements Scheduler {
   readonly #isSerializable: boolean;
   #lists: Transaction['snapshot'] = new Map();

@@ -14,6 +14,7 @@ interface Transaction {
   wants: { readonly key: string; readonly mode: Mode } | undefined;
 }
 
+/** A transaction scheduler with two-phase locking. */
 export class TwoPhaseLocking implements Scheduler {
   readonly #lists = new Map<string, readonly number[]>();
   readonly #active = new Map<string, Transaction>();

@@ -14,6 +14,7 @@ import { validateTransactions } from './validate.ts';
 import { committedOf, impossibleReads } from './committed.ts';
 import { elementsOf, writesOf } from './writes.ts';
 
+/** The levels that the axiomatic checker knows, strongest first. */
 export const consistencyLevels = [
   'strict-serializable',
   'serializable',
@@ -27,8 +28,10 @@ export const consistencyLevels = [
   'monotonic-writes',
   'writes-follow-reads',
 ] as const;
+/** One of `consistencyLevels`. */
 export type ConsistencyLevel = (typeof consistencyLevels)[number];
 
+/** Whether a history satisfies a consistency level. */
 export type LevelVerdict =
   | { readonly type: 'holds' }
   | { readonly type: 'violated'; readonly explanation: readonly string[] }

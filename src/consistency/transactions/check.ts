@@ -23,6 +23,7 @@ import { inferFromRegisters, type VersionKnowledge } from './registers.ts';
 import { validateKnowledge, validateTransactions } from './validate.ts';
 import { badReads, writesOf } from './writes.ts';
 
+/** The anomalies found in a history of transactions. */
 export interface TransactionVerdict {
   /** Those that need no cycle first, then one shortest cycle of each type that no other implies. */
   readonly anomalies: readonly Anomaly[];
@@ -68,6 +69,7 @@ export const levelRules = {
   'strong-session-serializable': { forbids: serializable, order: 'process' },
   'strict-serializable': { forbids: serializable, order: 'realtime' },
 } as const satisfies Record<string, LevelRule>;
+/** An isolation level, defined by the anomalies that it forbids. */
 export type IsolationLevel = keyof typeof levelRules;
 
 /** The anomalies that `level` forbids. */
@@ -86,6 +88,7 @@ export function violations(
 
 /** Such as `G2-item` or `G-single-item-realtime`. */
 export const nameOf = ({ type, order }: Anomaly): string => (order === 'data' ? type : `${type}-${order}`);
+/** Returns an anomaly's explanation as text. */
 export const describeAnomaly = (anomaly: Anomaly): string =>
   `${nameOf(anomaly)}: ${anomaly.explanation.join(' ')}`;
 

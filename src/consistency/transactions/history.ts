@@ -4,11 +4,13 @@ export type Key = string | number;
 /** Each is appended or written once per key, so that a read names its writers. */
 export type Element = string | number;
 
+/** A read, write or append within a transaction, in Elle's notation. */
 export type MicroOperation =
   | readonly ['append' | 'w', Key, Element]
   /** Of a list its elements; of a register its value. `null`: nothing was there. */
   | readonly ['r', Key, readonly Element[] | Element | null];
 
+/** A transaction as its client observed it. */
 export interface RecordedTransaction {
   readonly id: string;
   /** `fail`: it did not commit. `info`: in doubt; it counts as committed once somebody sees a write of it. */
@@ -51,6 +53,7 @@ export type AnomalyType =
 export const orders = ['data', 'process', 'realtime'] as const;
 export type Order = (typeof orders)[number];
 
+/** A violation of isolation, with the transactions that show it. */
 export interface Anomaly {
   readonly type: AnomalyType;
   readonly order: Order;

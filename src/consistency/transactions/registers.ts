@@ -18,6 +18,7 @@ import { elementsOf, type Writes } from './writes.ts';
 
 export const assumptions = ['wfr-keys', 'sequential-keys', 'linearizable-keys'] as const;
 
+/** What the checker may assume about the order of a register's versions. */
 export interface VersionKnowledge {
   /**
    * `wfr-keys`: a transaction's write follows the version that it read. `sequential-keys` and

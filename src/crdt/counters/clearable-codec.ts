@@ -43,6 +43,7 @@ export function encodeClearableOps(
   return writer.finish();
 }
 
+/** Decodes operations of a `ClearableCounter`, or says why the bytes are invalid. */
 export function decodeClearableOps(
   bytes: Uint8Array,
   replicaId: ReplicaId,
@@ -62,6 +63,7 @@ export function decodeClearableOps(
   });
 }
 
+/** Encodes a `ClearableCounter`. */
 export function encodeClearableCounter(
   value: ClearableCounter,
   replicas?: Replicas,
@@ -72,6 +74,7 @@ export function encodeClearableCounter(
   return writer.finish();
 }
 
+/** Decodes a `ClearableCounter`, or says why the bytes are invalid. */
 export function decodeClearableCounter(
   bytes: Uint8Array,
   context: Context,

@@ -31,8 +31,10 @@ export interface CounterClearOp {
   readonly seen: readonly ObservedSums[];
 }
 
+/** An operation of a `ClearableCounter`. */
 export type ClearableCounterOp = PNCounterOp | CounterClearOp;
 
+/** A PN-Counter that can be reset without losing concurrent changes. */
 export class ClearableCounter {
   readonly counter: PNCounter;
   /** The highest sums that any clear has seen. */

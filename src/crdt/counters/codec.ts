@@ -76,6 +76,7 @@ export function decodeGCounterOps(
   });
 }
 
+/** Encodes a `GCounter`. */
 export function encodeGCounter(counter: GCounter, replicas?: Replicas): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(counterVersion);
   writeEntries(writer, counter.tally.shares, replicas, ({ next, increments }) =>
@@ -84,6 +85,7 @@ export function encodeGCounter(counter: GCounter, replicas?: Replicas): Uint8Arr
   return writer.finish();
 }
 
+/** Decodes a `GCounter`, or says why the bytes are invalid. */
 export function decodeGCounter(bytes: Uint8Array, context: Context, replicas?: Replicas): Decoded<GCounter> {
   return decodeTwice(bytes, reader => {
     const shares = readShares(reader, replicas, () => 0);
@@ -91,6 +93,7 @@ export function decodeGCounter(bytes: Uint8Array, context: Context, replicas?: R
   });
 }
 
+/** Encodes a `PNCounter`. */
 export function encodePNCounter(counter: PNCounter, replicas?: Replicas): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(counterVersion);
   writeEntries(writer, counter.tally.shares, replicas, ({ next, increments, decrements }) =>
@@ -99,6 +102,7 @@ export function encodePNCounter(counter: PNCounter, replicas?: Replicas): Uint8A
   return writer.finish();
 }
 
+/** Decodes a `PNCounter`, or says why the bytes are invalid. */
 export function decodePNCounter(
   bytes: Uint8Array,
   context: Context,

@@ -10,6 +10,7 @@ import { drawId } from '../log-order.ts';
 import type { CounterChange, GCounterOp } from './messages.ts';
 import { Tally } from './tally.ts';
 
+/** A grow-only counter. */
 export class GCounter {
   /** The state itself, for the codec. */
   readonly tally: Tally;

@@ -17,7 +17,9 @@ export interface DecrementOp {
   readonly amount: number;
 }
 
+/** An operation of a `GCounter`. */
 export type GCounterOp = IncrementOp;
+/** An operation of a `PNCounter`. */
 export type PNCounterOp = IncrementOp | DecrementOp;
 
 /** The counter shows `value` now. */

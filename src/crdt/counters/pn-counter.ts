@@ -9,6 +9,7 @@ import { drawId } from '../log-order.ts';
 import type { CounterChange, PNCounterOp } from './messages.ts';
 import { Tally } from './tally.ts';
 
+/** A counter with increments and decrements. */
 export class PNCounter {
   /** The state itself, for the codec. */
   readonly tally: Tally;

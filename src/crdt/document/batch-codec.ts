@@ -21,6 +21,7 @@ import { readReplicaId } from '../state-codec.ts';
 
 const documentBatchVersion = 1;
 
+/** Encodes a `DocumentBatch`. */
 export function encodeDocumentBatch(batch: DocumentBatch): Uint8Array<ArrayBuffer> {
   return encodedBatch(batch).slice();
 }

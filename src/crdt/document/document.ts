@@ -36,6 +36,7 @@ import { Transaction } from './transaction.ts';
 /** A Lamport time stays exact in a double. */
 export const timeMax = Number.MAX_SAFE_INTEGER;
 
+/** The options of a `Document`. */
 export interface DocumentOptions {
   /** Keeps all batches, for `batchesSince` and for saving with the history. True by default. */
   readonly history?: boolean;

@@ -12,6 +12,7 @@ export interface Received {
   readonly refused: readonly { readonly batch: DocumentBatch; readonly reason: string }[];
 }
 
+/** Applies batches to a document in causal order, and buffers those that arrive early. */
 export class Inbox {
   readonly #document: Document;
   #waiting: DocumentBatch[] = [];

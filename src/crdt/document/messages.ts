@@ -39,6 +39,7 @@ export interface UnreadEntry {
   readonly bytes: Uint8Array;
 }
 
+/** One entry of a document's batch. */
 export type Entry = EditEntry | UnreadEntry;
 
 /** What one replica did in one transaction: applied whole or not at all. */

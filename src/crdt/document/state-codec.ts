@@ -19,6 +19,7 @@ import { Document, type DocumentOptions } from './document.ts';
 import { reread } from './reread.ts';
 import { documentVersion, lookAtDocument, readReplicas } from './state-look.ts';
 
+/** Encodes a `Document`. */
 export function encodeDocument(document: Document): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(documentVersion);
   const replicas = new Replicas(document.version);

@@ -26,6 +26,7 @@ import { ListChanges } from './changes.ts';
 import type { ListChange, ListDeleteOp, ListInsertOp, ListMoveOp, ListOp, ListSetOp } from './messages.ts';
 import { ListValidator } from './validate.ts';
 
+/** A list CRDT whose items can be moved and overwritten. */
 export class List {
   /** The state itself, for the modules of this folder. Everything outside uses the methods. */
   readonly slots: Slots;

@@ -52,6 +52,7 @@ export interface ListSetOp {
   readonly value: Value;
 }
 
+/** An operation of a `List`. */
 export type ListOp = ListInsertOp | ListDeleteOp | ListMoveOp | ListSetOp;
 
 /**

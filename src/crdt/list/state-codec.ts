@@ -18,6 +18,7 @@ import { CellTable, Element, left, type Write } from './cells.ts';
 import { List } from './list.ts';
 import { listVersion, lookAtList, readTail } from './state-look.ts';
 
+/** Encodes a `List`. */
 export function encodeList({ slots, cells }: List, replicas?: Replicas): Uint8Array<ArrayBuffer> {
   const table = tableOf(slots, cells);
   const writer = new Writer().byte(listVersion);

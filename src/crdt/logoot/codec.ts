@@ -20,6 +20,7 @@ const version = 1;
 /** Operations of version 2 have `skipped`. */
 const opsVersion = 2;
 
+/** Encodes operations of a `Logoot`. */
 export function encodeLogootOps(
   ops: readonly LogootOp[],
   replicaId: ReplicaId,
@@ -47,6 +48,7 @@ export function encodeLogootOps(
   return writer.finish();
 }
 
+/** Decodes operations of a `Logoot`, or says why the bytes are invalid. */
 export function decodeLogootOps(
   bytes: Uint8Array,
   replicaId: ReplicaId,
@@ -74,6 +76,7 @@ export function decodeLogootOps(
   });
 }
 
+/** Encodes a `Logoot`. */
 export function encodeLogoot({ seen, elements }: Logoot): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(version);
   writeClock(writer, seen);
@@ -90,6 +93,7 @@ export function encodeLogoot({ seen, elements }: Logoot): Uint8Array<ArrayBuffer
   return writer.finish();
 }
 
+/** Decodes a `Logoot`, or says why the bytes are invalid. */
 export function decodeLogoot(bytes: Uint8Array, context: Context): Decoded<Logoot> {
   return decodeTwice(bytes, reader => {
     readVersion(reader, version);

@@ -24,6 +24,7 @@ export type LogootOp = {
   readonly position: Position;
 } & ({ readonly type: 'insert'; readonly value: Value } | { readonly type: 'delete' });
 
+/** A sequence CRDT with dense position identifiers instead of tombstones. */
 export class Logoot {
   /** The state itself, for the codec. */
   readonly elements = new Elements();

@@ -46,6 +46,7 @@ export function encodeMapOps(
   return writer.finish();
 }
 
+/** Decodes operations of a map, or says why the bytes are invalid. */
 export function decodeMapOps(
   bytes: Uint8Array,
   replicaId: ReplicaId,

@@ -53,6 +53,7 @@ export function encodeLWWOps(
   return writer.finish();
 }
 
+/** Decodes operations of an `LWWRegister`, or says why the bytes are invalid. */
 export function decodeLWWOps(
   bytes: Uint8Array,
   replicaId: ReplicaId,
@@ -90,6 +91,7 @@ export function encodeMVOps(
   return writer.finish();
 }
 
+/** Decodes operations of an `MVRegister`, or says why the bytes are invalid. */
 export function decodeMVOps(
   bytes: Uint8Array,
   replicaId: ReplicaId,
@@ -106,6 +108,7 @@ export function decodeMVOps(
   });
 }
 
+/** Encodes an `LWWRegister`. */
 export function encodeLWWRegister(register: LWWRegister): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(registerVersion);
   const { state } = register;
@@ -119,6 +122,7 @@ export function encodeLWWRegister(register: LWWRegister): Uint8Array<ArrayBuffer
   return writer.finish();
 }
 
+/** Decodes an `LWWRegister`, or says why the bytes are invalid. */
 export function decodeLWWRegister(bytes: Uint8Array, context: Context): Decoded<LWWRegister> {
   return decodeTwice(bytes, reader => {
     readVersion(reader, registerVersion);
@@ -141,12 +145,14 @@ export function decodeLWWRegister(bytes: Uint8Array, context: Context): Decoded<
   });
 }
 
+/** Encodes an `MVRegister`. */
 export function encodeMVRegister(register: MVRegister, replicas?: Replicas): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(registerVersion);
   writeSiblings(writer, register.siblings, replicas);
   return writer.finish();
 }
 
+/** Decodes an `MVRegister`, or says why the bytes are invalid. */
 export function decodeMVRegister(
   bytes: Uint8Array,
   context: Context,

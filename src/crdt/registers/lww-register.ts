@@ -42,6 +42,7 @@ export type LWWState = Written | Siblings | undefined;
 
 const nothing: ReadonlyVectorClock = new Map();
 
+/** A last-writer-wins register. */
 export class LWWRegister {
   #state: LWWState;
   readonly #context: Context;

@@ -14,6 +14,7 @@ import { storable, type Value } from '../value.ts';
 import type { MVChange, MVSetOp } from './messages.ts';
 import { OverwriteCheck, type Siblings } from './siblings.ts';
 
+/** A multi-value register, which keeps all concurrent writes. */
 export class MVRegister {
   /** The state itself, for the codec. */
   readonly siblings: Siblings;

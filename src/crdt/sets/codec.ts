@@ -43,6 +43,7 @@ export function encodeSetOps(
   return writer.finish();
 }
 
+/** Decodes operations of a `TwoPhaseSet`, or says why the bytes are invalid. */
 export function decodeTwoPhaseSetOps(
   bytes: Uint8Array,
   replicaId: ReplicaId,
@@ -95,6 +96,7 @@ export function encodeORSetOps(
   return writer.finish();
 }
 
+/** Decodes operations of an `ORSet`, or says why the bytes are invalid. */
 export function decodeORSetOps(
   bytes: Uint8Array,
   replicaId: ReplicaId,

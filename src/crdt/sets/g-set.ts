@@ -9,6 +9,7 @@ import { storable, valueKey, type Value } from '../value.ts';
 import { Elements, type Element } from './elements.ts';
 import type { GSetOp, SetChange } from './messages.ts';
 
+/** A grow-only set. */
 export class GSet {
   /** The state itself, for the codec. */
   readonly elements: Elements<Element>;

@@ -26,8 +26,11 @@ export interface RemoveDotsOp {
   readonly dots: readonly OpId[];
 }
 
+/** An operation of a `GSet`. */
 export type GSetOp = AddOp;
+/** An operation of a `TwoPhaseSet`. */
 export type TwoPhaseSetOp = AddOp | RemoveOp;
+/** An operation of an `ORSet`. */
 export type ORSetOp = AddOp | RemoveDotsOp;
 
 /** `value` is now in the set, or no longer is. */

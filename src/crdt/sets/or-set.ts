@@ -35,6 +35,7 @@ export interface DottedElement extends Element {
   readonly dots: OpId[];
 }
 
+/** An observed-remove set: an add wins over a concurrent remove. */
 export class ORSet {
   /**
    * The state itself, for the codec. Invariants: every dot has been seen; no dot belongs to two

@@ -17,12 +17,14 @@ import { TwoPhaseSet } from './two-phase-set.ts';
 
 const setVersion = 1;
 
+/** Encodes a `GSet`. */
 export function encodeGSet(set: GSet): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(setVersion);
   set.elements.write(writer);
   return writer.finish();
 }
 
+/** Decodes a `GSet`, or says why the bytes are invalid. */
 export function decodeGSet(bytes: Uint8Array, context: Context): Decoded<GSet> {
   return decodeTwice(bytes, reader => {
     readVersion(reader, setVersion);
@@ -30,6 +32,7 @@ export function decodeGSet(bytes: Uint8Array, context: Context): Decoded<GSet> {
   });
 }
 
+/** Encodes a `TwoPhaseSet`. */
 export function encodeTwoPhaseSet(set: TwoPhaseSet): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(setVersion);
   set.present.write(writer);
@@ -37,6 +40,7 @@ export function encodeTwoPhaseSet(set: TwoPhaseSet): Uint8Array<ArrayBuffer> {
   return writer.finish();
 }
 
+/** Decodes a `TwoPhaseSet`, or says why the bytes are invalid. */
 export function decodeTwoPhaseSet(bytes: Uint8Array, context: Context): Decoded<TwoPhaseSet> {
   return decodeTwice(bytes, reader => {
     readVersion(reader, setVersion);
@@ -70,6 +74,7 @@ function lookUp(elements: Uint8Array): (key: string, bytes: Uint8Array) => boole
   };
 }
 
+/** Encodes an `ORSet`. */
 export function encodeORSet(set: ORSet, replicas?: Replicas): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(setVersion);
   writeEntries(writer, set.seen, replicas, next => writer.varUint(next));
@@ -81,6 +86,7 @@ export function encodeORSet(set: ORSet, replicas?: Replicas): Uint8Array<ArrayBu
   return writer.finish();
 }
 
+/** Decodes an `ORSet`, or says why the bytes are invalid. */
 export function decodeORSet(bytes: Uint8Array, context: Context, replicas?: Replicas): Decoded<ORSet> {
   return decodeTwice(bytes, reader => {
     readVersion(reader, setVersion);

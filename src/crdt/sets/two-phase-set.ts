@@ -14,6 +14,7 @@ import { storable, valueKey, type Value } from '../value.ts';
 import { Elements, type Element } from './elements.ts';
 import type { SetChange, TwoPhaseSetOp } from './messages.ts';
 
+/** A set to which a removed element cannot be added again. */
 export class TwoPhaseSet {
   /** The state itself, for the codec. Invariant: no value is in both. */
   readonly present: Elements<Element>;

@@ -40,6 +40,7 @@ export const lengthInlineMax = 31;
 /** The writer for replaying a history, which writes nothing. */
 export const nobody = { replicaId: '0'.repeat(32) as ReplicaId, counter: { next: 0 } };
 
+/** Encodes a `TextHistory`. */
 export function encodeTextHistory(history: TextHistory): Uint8Array<ArrayBuffer> {
   return new HistoryWriter(history).write();
 }

@@ -31,6 +31,7 @@ import type { TextOptions } from './text.ts';
 
 type Writer = Pick<Context, 'replicaId' | 'counter'> & TextOptions;
 
+/** A decoded history, and the text that it gives. */
 export interface LoadedHistory {
   readonly history: TextHistory;
   /** The text that the history ends with. */

@@ -130,6 +130,7 @@ export interface Base {
   readonly state: Uint8Array;
 }
 
+/** The operations of a text, by replica. */
 export class TextHistory {
   /** An instance with a log that is never dropped: `Text.kept` explains why. */
   static get kept(): TextHistory {

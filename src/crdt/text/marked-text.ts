@@ -5,6 +5,7 @@ import type { TextOp } from './messages.ts';
 import { toWellFormed } from './surrogates.ts';
 import type { Text } from './text.ts';
 
+/** A run of text with its formatting marks. */
 export interface MarkedText {
   readonly text: string;
   readonly marks: Iterable<readonly [name: string, value: Value]>;

@@ -83,6 +83,7 @@ export interface UnknownOp {
 /** Operations that neither insert nor delete. They are rare, and kept beside the text. */
 export type ExtensionOp = MarkOp | RestoreOp | UnknownOp;
 
+/** An operation of a `Text`. */
 export type TextOp = InsertOp | DeleteOp | ExtensionOp;
 
 /** The `length` (>= 1) characters from `target` on. */

@@ -7,6 +7,7 @@ import { isChained } from './validate.ts';
 import { deleteOp, insertOp } from './messages.ts';
 import type { TextOp } from './messages.ts';
 
+/** How many operation counters these operations use. */
 export function countersOf(ops: readonly TextOp[]): number {
   let counters = 0;
   for (let i = 0; i < ops.length; i++) counters += lengthOf(ops[i] as TextOp);

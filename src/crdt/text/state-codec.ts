@@ -39,6 +39,7 @@ import {
 import { Text } from './text.ts';
 import type { TextOptions } from './text.ts';
 
+/** Encodes the state of a `Text`. */
 export function encodeTextState(text: Text): Uint8Array<ArrayBuffer> {
   return new StateWriter(text).write();
 }

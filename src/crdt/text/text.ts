@@ -48,6 +48,7 @@ export interface LoadedText {
   readonly extras: Extras | undefined;
 }
 
+/** A text CRDT: RGA with Fugue's ordering. */
 export class Text {
   /**
    * An instance that is never dropped. When the last object of a shape goes, V8 drops the code that

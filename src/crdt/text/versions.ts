@@ -62,6 +62,7 @@ export interface View {
   readonly deleted: ReadonlyMap<ReplicaId, Ranges>;
 }
 
+/** Reads earlier versions of a text from its history. */
 export class TextVersions {
   readonly #text: Text;
   readonly #history: TextHistory;

@@ -45,6 +45,7 @@ export interface TreeSetOp {
   readonly value?: Value;
 }
 
+/** An operation of a `Tree`. */
 export type TreeOp = TreeCreateOp | TreeMoveOp | TreeSetOp;
 
 /** The place of the `index`-th child of `parent`. */

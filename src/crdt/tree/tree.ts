@@ -28,6 +28,7 @@ import { TreeValidator } from './validate.ts';
 /** Beyond this many steps, searching the children is as cheap. */
 const stepsBackMax = 8;
 
+/** A tree CRDT with ordered children, whose concurrent moves never form a cycle. */
 export class Tree {
   /** The state itself, for the modules of this folder. Everything outside uses the methods. */
   readonly slots: Slots;

@@ -38,6 +38,7 @@ export interface TextReverted {
  */
 export type AdjustEdit = (edit: TextEdit) => TextEdit | undefined;
 
+/** Undo and redo of one replica's edits of a text. */
 export class TextUndo {
   readonly #text: Text;
   readonly #stack: UndoStack<TextEdit, TextReverted>;

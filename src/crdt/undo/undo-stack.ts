@@ -24,6 +24,7 @@ export interface Undoable<Edit, Reverted> {
   readonly revert: (edit: Edit) => { readonly edit: Edit; readonly reverted: Reverted } | undefined;
 }
 
+/** How edits are grouped into undo steps, and how many are kept. */
 export interface UndoOptions {
   /** Edits that are at most this far apart are one group, in milliseconds. */
   readonly groupGapMs?: number;

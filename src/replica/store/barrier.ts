@@ -5,9 +5,12 @@
  */
 
 export const barrierPhases = ['try', 'confirm', 'cancel'] as const;
+/** A phase of try-confirm-cancel. */
 export type BarrierPhase = (typeof barrierPhases)[number];
+/** How far a try-confirm-cancel branch has come. */
 export type BarrierState = 'unknown' | 'tried' | 'confirmed' | 'cancelled' | 'barred';
 
+/** Whether a phase passed the barrier, and whether its work must run. */
 export interface BarrierResult {
   /** Carry out the phase's effect now. True at most once for each phase of an id. */
   readonly hasEffect: boolean;

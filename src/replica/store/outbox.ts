@@ -16,6 +16,7 @@ import type { Cancel } from './outcome.ts';
 import type { Transactor } from './transactor.ts';
 import { keepWorking } from './worker.ts';
 
+/** A message that was stored by a transaction, to be delivered at least once. */
 export interface OutboxMessage {
   /** The same in each delivery of this message. Pass it to `tx.once`. */
   readonly id: string;

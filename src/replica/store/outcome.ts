@@ -14,6 +14,7 @@ export type StoreFailureReason =
   /** A takeover has undone writes that the session token had seen. */
   | 'taken-over';
 
+/** The result of a store call, or the reason why it failed. */
 export type StoreOutcome<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly reason: StoreFailureReason };

@@ -12,6 +12,7 @@ import type { StoreTransaction } from './transaction.ts';
 import type { Transactor } from './transactor.ts';
 import { keepWorking } from './worker.ts';
 
+/** A participant's handlers for try, confirm and cancel. */
 export interface Resource<Input = Value> {
   /** Reserves. Returns false, before it writes anything, if it cannot. */
   try(tx: StoreTransaction, input: Input): boolean;

@@ -24,6 +24,7 @@ export interface SagaShape {
   readonly attempts: number;
 }
 
+/** The state of a whole saga. */
 export type SagaStatus = 'running' | 'completing' | 'completed' | 'compensating' | 'compensated' | 'failed';
 
 export interface SagaRecord extends Readonly<Record<string, Value>> {
@@ -133,6 +134,7 @@ export function aborted({ steps }: SagaShape, saga: SagaRecord): SagaRecord {
 export const resumed = (saga: SagaRecord): SagaRecord =>
   saga.failedWhile === null ? saga : { ...saga, status: saga.failedWhile, failedWhile: null, failures: 0 };
 
+/** The state of one step of a saga. */
 export type ParticipantStatus =
   | 'active'
   | 'completing'

@@ -28,6 +28,7 @@ interface Origin {
   readonly random: Random;
 }
 
+/** The reads and buffered writes of one attempt at a transaction. */
 export class StoreTransaction {
   readonly #origin: Origin | undefined;
   #open: ClientTransaction | undefined;

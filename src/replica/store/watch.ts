@@ -7,11 +7,13 @@ import type { Value } from '../../crdt/value.ts';
 import { appEntries, appPrefix, decodeStored } from './keys.ts';
 import type { StoreSession } from './session.ts';
 
+/** A key's new value; undefined if it was deleted. */
 export interface StoreChange {
   readonly key: string;
   /** Undefined if the key was deleted. */
   readonly value: Value | undefined;
 }
+/** What has changed since a watcher was last called. */
 export interface StoreUpdate {
   /** In the order of their commits, and only whole transactions. */
   readonly changes: readonly StoreChange[];
@@ -21,6 +23,7 @@ export interface StoreUpdate {
    */
   readonly isReset: boolean;
 }
+/** Receives the watched entries, and what has changed in them. */
 export type StoreWatcher = (entries: Map<string, Value>, update: StoreUpdate) => void;
 
 type Stored = ReadonlyMap<string, Uint8Array | undefined>;

@@ -5,6 +5,7 @@ import type { MemberId } from '../../consensus/member.ts';
 import { checkDurations, checkMembers } from '../wire.ts';
 import { modes, type Mode } from './view.ts';
 
+/** The configuration of `ViewMaster`. */
 export interface MasterConfig {
   /** Keeps the view, and stores no data. */
   readonly master: MemberId;
@@ -18,6 +19,7 @@ export interface MasterConfig {
   readonly failoverMs?: number;
 }
 
+/** The configuration of `PrimaryBackup`. */
 export interface PrimaryBackupConfig extends MasterConfig {
   readonly id: MemberId;
   readonly mode: Mode;

@@ -6,16 +6,19 @@ import type { ReplicaMessage } from './messages.ts';
 import type { MemoryReplicaStorage, ReplicaChange } from './storage.ts';
 import type { Role, View } from './view.ts';
 
+/** A client's request to a `PrimaryBackup` replica. */
 export type ReplicaRequest =
   | { readonly type: 'read' | 'delete'; readonly key: string }
   | { readonly type: 'write'; readonly key: string; readonly value: Uint8Array };
 
+/** The answer to a `ReplicaRequest`. */
 export type ReplicaOutcome =
   /** `value` is what a read found; undefined for an absent key, and after a write. */
   | { readonly ok: true; readonly value: Uint8Array | undefined }
   /** A write that is `in-doubt` may have taken effect, or may yet. After the others, nothing was done. */
   | { readonly ok: false; readonly reason: 'in-doubt' | 'unavailable' | 'overloaded' };
 
+/** What `PrimaryBackup` asks its host to do. */
 export type ReplicaEffect = Effect<ReplicaChange, ReplicaOutcome>;
 
 export interface Host {

@@ -15,6 +15,7 @@ import {
 import type { StoredView } from './storage.ts';
 import { nextChain, type Health, type View } from './view.ts';
 
+/** What `ViewMaster` asks its host to do. */
 export type MasterEffect = Effect<StoredView, never>;
 
 interface Contact {
@@ -24,6 +25,7 @@ interface Contact {
   readonly heartbeat?: MessageOf<'heartbeat'>;
 }
 
+/** Detects failed replicas, and decides their order in the next view. */
 export class ViewMaster {
   readonly #settings: Required<MasterConfig>;
   readonly #outbox: Outbox<StoredView, ReplicaMessage, never>;

@@ -34,6 +34,7 @@ import { isChained, roleIn, type View } from './view.ts';
 /** Messages that count only in the view in which they were sent. */
 type LinkMessage = MessageOf<'append' | 'ack' | 'digest' | 'patch' | 'version'>;
 
+/** One replica of primary-backup replication, chain replication or CRAQ. */
 export class PrimaryBackup {
   readonly id: MemberId;
   readonly #host: Host;

@@ -12,6 +12,7 @@ export interface Entry {
   readonly value: Uint8Array | undefined;
 }
 
+/** One write to a `PrimaryBackup` replica's storage. */
 export type ReplicaChange =
   | { readonly type: 'incarnation'; readonly incarnation: number }
   | { readonly type: 'append'; readonly entry: Entry }
@@ -24,6 +25,7 @@ export type ReplicaChange =
   /** Catching up: sets or deletes a record. */
   | { readonly type: 'patch'; readonly entry: Entry };
 
+/** What a `PrimaryBackup` replica reads from its storage when it starts. */
 export interface StoredReplica {
   /** Counts starts. */
   readonly incarnation: number;

@@ -16,16 +16,19 @@ export const replicaStates = [
   'waiting',
   'offline',
 ] as const;
+/** Whether a replica serves, catches up or is out. */
 export type ReplicaState = (typeof replicaStates)[number];
 
 /** What the master knows of a replica. `online`: alive, but its copy may lack something. */
 export type Health = 'offline' | 'online' | 'up-to-date';
 
+/** A replica and its state in a view. */
 export interface ChainMember {
   readonly id: MemberId;
   readonly state: ReplicaState;
 }
 
+/** A numbered order of the replicas. */
 export interface View {
   /** Rises with each change of the chain, and each restart of a replica. */
   readonly number: number;
@@ -60,6 +63,7 @@ export function nextChain(chain: readonly ChainMember[], healthOf: (id: MemberId
     .map(member => ({ id: member.id, state: stateOf(member) }));
 }
 
+/** How `PrimaryBackup` replicates writes and serves reads. */
 export type Mode = 'async' | 'sync' | 'chain' | 'craq';
 export const modes: readonly Mode[] = ['async', 'sync', 'chain', 'craq'];
 export const isChained = (mode: Mode): boolean => mode === 'chain' || mode === 'craq';

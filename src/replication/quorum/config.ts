@@ -29,6 +29,7 @@ export function quorumPerRegion(
   return { ...quorum, regions, members: regions.flat() };
 }
 
+/** The configuration of a member of a leaderless quorum store. */
 export interface QuorumConfig extends Quorum {
   readonly id: MemberId;
   readonly members: readonly MemberId[];

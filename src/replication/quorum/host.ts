@@ -23,6 +23,7 @@ export type QuorumRequest =
     }
   | { readonly type: 'delete'; readonly key: string; readonly context: CausalContext };
 
+/** The values and causal context that a quorum returned, or why there was none. */
 export type QuorumOutcome =
   /** The siblings; none if the key is absent or deleted. After a write, those at the coordinator. */
   | { readonly ok: true; readonly values: readonly Uint8Array[]; readonly context: CausalContext }
@@ -36,6 +37,7 @@ export type QuorumOutcome =
   /** Nothing was done. For too many siblings: read the key, and write with that context. */
   | { readonly ok: false; readonly reason: 'too-many-siblings' | 'overloaded' };
 
+/** What a quorum member asks its host to do. */
 export type QuorumEffect = Effect<QuorumChange, QuorumOutcome>;
 
 export interface Host {

@@ -13,6 +13,7 @@ export interface ReplicaDelays {
   readonly answer: number;
 }
 
+/** An estimate of how soon reads of a partial quorum see a write. */
 export interface Staleness {
   /** The share of reads that see a write if they begin the moment it is acknowledged. */
   readonly consistentAtOnce: number;

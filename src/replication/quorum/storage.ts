@@ -2,6 +2,7 @@
 import type { MemberId } from '../../consensus/member.ts';
 import type { Version } from './versions.ts';
 
+/** One write to a quorum member's storage. */
 export type QuorumChange =
   | { readonly type: 'incarnation'; readonly incarnation: number }
   /** Replaces the key's siblings. */
@@ -14,6 +15,7 @@ export type QuorumChange =
       readonly versions: readonly Version[];
     };
 
+/** What a quorum member reads from its storage when it starts. */
 export interface StoredQuorum {
   /** Counts starts. */
   readonly incarnation: number;

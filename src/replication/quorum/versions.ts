@@ -11,6 +11,7 @@ import { mergeInto, type ReadonlyVectorClock, type VectorClock } from '../../clo
 import type { MemberId } from '../../consensus/member.ts';
 import { newest } from './read-repair.ts';
 
+/** One of a key's concurrent values, or a tombstone. */
 export interface Version extends DottedVersionVector {
   /** Undefined for a tombstone. */
   readonly value: Uint8Array | undefined;

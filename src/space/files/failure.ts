@@ -1,3 +1,4 @@
+/** The cause of a `FileFailure`. */
 export type FileFailureReason =
   /** It does not fit on this device; `neededBytes` and `freeBytes` say by how much. */
   | 'no-room'
@@ -19,6 +20,7 @@ const sentences: Readonly<Record<FileFailureReason, string>> = {
   deleted: 'the file is deleted; restore it first',
 };
 
+/** The error of a file that could not be added or read. */
 export class FileFailure extends Error {
   override readonly name = 'FileFailure';
   readonly reason: FileFailureReason;

@@ -7,6 +7,7 @@ import { FileDriver, type FileHost } from './file-driver.ts';
 import { isCopies, isSafe, type FileEntry } from './file-list.ts';
 import { edit, SpaceFile, type FileOptions } from './space-file.ts';
 
+/** The options of `files.add`. */
 export interface AddOptions extends FileOptions {
   /** By default the name of a `File`. */
   readonly name?: string;
@@ -14,6 +15,7 @@ export interface AddOptions extends FileOptions {
   readonly onProgress?: (share: number) => void;
 }
 
+/** `space.files`: adds and lists the attached files of a space. */
 export class Files {
   /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
   readonly [Symbol.toStringTag] = 'Files';

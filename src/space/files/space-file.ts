@@ -14,6 +14,7 @@ import { FileFailure } from './failure.ts';
 import type { FileDriver } from './file-driver.ts';
 import { writeDeleted, type FileEntry } from './file-list.ts';
 
+/** Where a file's copies are, and the progress of its transfer. */
 export interface FileStatus {
   /**
    * On this device. `waiting`: it is wanted, and no source is in reach or others go first.
@@ -57,6 +58,7 @@ export function edit(driver: FileDriver, edits: (document: Document) => void): v
   driver.host.list.transact(edits);
 }
 
+/** An attached file, whose content may still be on other devices. */
 export class SpaceFile {
   /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
   readonly [Symbol.toStringTag] = 'SpaceFile';

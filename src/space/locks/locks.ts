@@ -61,6 +61,7 @@ export interface LeftBehind extends LockSigner {
   readonly acceptedBy: DeviceId | undefined;
 }
 
+/** Who may read and write the space, as this device knows it. */
 export interface LockState {
   /**
    * `entering`: it came by an editing link that no member has confirmed yet. It writes, and that
@@ -118,6 +119,7 @@ export interface Candidate {
     | undefined;
 }
 
+/** The devices that a change of access keeps, and its terms. */
 export interface NewLock {
   /** Who stays, of the candidates. This device always does. */
   readonly stay: readonly DeviceId[];
@@ -152,6 +154,7 @@ export type ErasureOutcome =
       readonly reason: 'not-admin' | 'unknown-kind' | 'damaged' | 'moving' | 'not-kept' | 'unfinished';
     };
 
+/** `space.locks`: makes links, removes devices and erases history. */
 export interface Locks {
   /** The same object until something in it changes. */
   readonly state: LockState;

@@ -10,6 +10,7 @@ export interface FileLeftOut {
   readonly reason: 'sending' | 'too-large' | 'no-room' | 'not-here';
 }
 
+/** Whether the mailbox is on, and how far this device has synced with it. */
 export interface MailboxStatus {
   /** The space uses a mailbox. Any writer can switch that, for all members. */
   readonly isOn: boolean;
@@ -43,6 +44,7 @@ export interface MailboxStatus {
   readonly keepsEarlier: boolean;
 }
 
+/** `space.mailbox`: exchanges encrypted changes through the server, with members who are offline. */
 export interface Mailbox {
   /** The same object until something in it changes. */
   readonly status: MailboxStatus;

@@ -12,6 +12,7 @@ import { GroupService } from '../services/group.ts';
 import { within } from '../until.ts';
 import { StoreFailure } from './failure.ts';
 
+/** The options of a call that waits. */
 export interface WaitOptions {
   /** Ends the wait. Without one, a call waits for the decider as long as the space is open. */
   readonly signal?: AbortSignal;

@@ -32,6 +32,7 @@ import { withDeadline } from './deadline.ts';
 import { StepRefused } from './failure.ts';
 import type { Participant } from './participant.ts';
 
+/** What a saga passes to a step. */
 export interface StepContext<Input = Value> {
   readonly id: string;
   readonly input: Input;
@@ -44,6 +45,7 @@ export interface StepContext<Input = Value> {
   /** Aborts when the attempt has taken too long, or another device may have taken over. */
   readonly signal: AbortSignal;
 }
+/** One step of a saga, and its compensation. */
 export interface SagaStep<Input = Value> {
   readonly name: string;
   /** May run more than once. What it returns is stored, and must be a value or undefined. */
@@ -53,6 +55,7 @@ export interface SagaStep<Input = Value> {
   /** Once this step has succeeded, nothing is undone. By default it is the last. */
   readonly pivot?: boolean;
 }
+/** A saga's retries and time limits. */
 export interface SagaOptions {
   /** How often a step or its undo is tried. By default 10, with pauses that double from 250 ms. */
   readonly attempts?: number;
@@ -63,6 +66,7 @@ export interface SagaOptions {
   /** Stops orchestrating on this device. */
   readonly signal?: AbortSignal;
 }
+/** The stored progress of one run of a saga. */
 export interface SagaState<Input = Value> {
   readonly status: SagaStatus;
   readonly input: Input;
@@ -79,6 +83,7 @@ export interface SagaState<Input = Value> {
   readonly isStuck: boolean;
 }
 
+/** A durable sequence of steps, which are compensated if one fails. */
 export class Saga<Input = Value> {
   /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
   readonly [Symbol.toStringTag] = 'Saga';

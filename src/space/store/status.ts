@@ -1,5 +1,6 @@
 import type { Replica } from '../../replica/replica.ts';
 
+/** Whether the store can decide now, and which devices that takes. */
 export interface StoreStatus {
   /**
    * `ready`: a commit can be decided now. `waiting`: the decider, or a majority of the voters, is
@@ -14,6 +15,7 @@ export interface StoreStatus {
   readonly epoch: string | undefined;
 }
 
+/** The device that orders the store's writes. */
 export interface Decider {
   readonly deviceId: string | undefined;
   /** The name in its presence, if it has been met since this space was opened. */

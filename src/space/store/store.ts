@@ -39,6 +39,7 @@ import { storeStatusOf, type StoreStatus } from './status.ts';
 import { takeOver, type TakeOverResult } from './take-over.ts';
 import { decodeToken, encodeToken } from './token.ts';
 
+/** How fresh a read from the store must be. */
 export interface ReadOptions extends WaitOptions {
   /**
    * `linearizable` asks the decider, and is the default without `after`. `sequential` reads this
@@ -48,6 +49,7 @@ export interface ReadOptions extends WaitOptions {
   /** A session token. The read waits until this copy has what that session had seen. */
   readonly after?: string;
 }
+/** The options of a store transaction. */
 export interface TransactOptions extends WaitOptions {
   /** By default `serializable`, which is strict. */
   readonly isolation?: Isolation;
@@ -58,11 +60,13 @@ export interface TransactOptions extends WaitOptions {
   /** The transaction commits only while this lock is held. */
   readonly lock?: StoreLock;
 }
+/** The options for acquiring a lock in the store. */
 export interface LockOptions extends WaitOptions {
   /** How long the lock outlives a holder that vanishes. By default 10,000; at least 2,000. */
   readonly ttlMs?: number;
 }
 
+/** The options for delivering an outbox's messages. */
 export interface RelayOptions extends LockOptions {
   /** How long one delivery may take. By default 30,000. */
   readonly timeoutMs?: number;
@@ -70,6 +74,7 @@ export interface RelayOptions extends LockOptions {
   readonly onError?: (error: unknown, message: OutboxMessage) => void;
 }
 
+/** `space.store`: a linearizable key-value store with transactions, replicated by Raft. */
 export class Store {
   /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
   readonly [Symbol.toStringTag] = 'Store';

@@ -3,6 +3,7 @@ import type { RecoveryRefusal } from '../../replica/group/view.ts';
 import { failed, succeeded, type Cancel, type Done } from '../../replica/store/outcome.ts';
 import type { StoreConnection } from './connection.ts';
 
+/** Whether this device has taken over deciding, or why not. */
 export type TakeOverResult =
   /** This device decides now. */
   | { readonly ok: true }

@@ -9,6 +9,7 @@ import { StoredDoc } from './stored-doc.ts';
 import { namedDocumentIdOf } from '../names.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 
+/** The options of the Yjs provider. */
 export interface ProviderOptions {
   readonly space: Space;
   /** By default the provider makes one, and destroys it with itself. */
@@ -20,6 +21,7 @@ export interface ProviderOptions {
   readonly batchMs?: number;
 }
 
+/** The events of the Yjs provider, with their arguments. */
 export interface ProviderEvents {
   synced: { readonly synced: boolean };
   status: { readonly connected: boolean };

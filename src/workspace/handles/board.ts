@@ -35,6 +35,7 @@ import { Note, noteLengthMax } from '../model/notes.ts';
 import type { StoredPerson } from '../model/people.ts';
 import { DocumentHandle, type Item } from './document.ts';
 
+/** The fields of a card that a program can write. */
 export interface CardFields {
   readonly title: string;
   readonly note: string;
@@ -47,16 +48,19 @@ export interface CardFields {
   readonly done?: boolean;
   readonly archived: boolean;
 }
+/** A card with its comments, as plain data. */
 export interface CardSnapshot extends CardFields {
   readonly id: string;
   /** `at` is in ISO 8601, by the author's clock. */
   readonly comments: readonly { readonly name: string; readonly at: string; readonly text: string }[];
 }
+/** A board's column with its cards, as plain data. */
 export interface ColumnSnapshot {
   readonly id: string;
   readonly title: string;
   readonly cards: readonly CardSnapshot[];
 }
+/** A board's contents, as plain data. */
 export interface BoardSnapshot {
   readonly columns: readonly ColumnSnapshot[];
 }

@@ -38,6 +38,7 @@ export interface Commitments {
   readonly parties: readonly Party[];
 }
 
+/** What the handles of all kinds of document share. */
 export abstract class DocumentHandle<Snapshot> {
   /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
   readonly [Symbol.toStringTag] = 'DocumentHandle';

@@ -2,6 +2,7 @@ import type { SpaceText } from '../../space/space-text.ts';
 import { exportedMarkdown } from '../../space/pages/shown-markdown.ts';
 import { DocumentHandle } from './document.ts';
 
+/** A page's contents, as plain data. */
 export interface PageSnapshot {
   readonly text: string;
 }

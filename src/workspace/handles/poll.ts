@@ -34,6 +34,7 @@ import {
 } from '../model/poll.ts';
 import { DocumentHandle, type Commitments } from './document.ts';
 
+/** A poll's answer with its votes, as plain data. */
 export interface AnswerSnapshot {
   readonly id: string;
   readonly title: string;
@@ -46,6 +47,7 @@ export interface AnswerSnapshot {
   readonly maybe: readonly string[];
   readonly no: readonly string[];
 }
+/** A poll's rules and answers, as plain data. */
 export interface PollSnapshot {
   /** `votes`: one ballot for each person. `tally`: anybody counts up and down. */
   readonly by: 'votes' | 'tally';

@@ -32,6 +32,7 @@ import { isLive } from '../model/edits.ts';
 import { isPast, partiesOf, readSheet, resourcesUsed } from '../model/sheet.ts';
 import { DocumentHandle, type Commitments } from './document.ts';
 
+/** The options of a new slot. */
 export interface SlotOptions {
   /** `slot` has one place, `seats` are chosen by number, and `tickets` are alike. By default `tickets` if there are several places. */
   readonly kind?: 'slot' | 'seats' | 'tickets';
@@ -40,6 +41,7 @@ export interface SlotOptions {
   /** It is appended to the title. */
   readonly time?: Time;
 }
+/** A booking or a request, as plain data. */
 export interface BookingSnapshot {
   readonly id: string;
   readonly name: string;
@@ -50,6 +52,7 @@ export interface BookingSnapshot {
   /** From 1. Set while it has a place. */
   readonly place?: number;
 }
+/** A slot with its bookings, as plain data. */
 export interface SlotSnapshot {
   readonly id: string;
   readonly title: string;
@@ -59,18 +62,21 @@ export interface SlotSnapshot {
   /** All requests, earliest first. */
   readonly bookings: readonly BookingSnapshot[];
 }
+/** A booking sheet's contents, as plain data. */
 export interface SheetSnapshot {
   /** Bookings for each person; 0 means no limit. */
   readonly limit: number;
   readonly slots: readonly SlotSnapshot[];
 }
 
+/** The options of `sheet.book`. */
 export interface BookOptions {
   /** The number of a seat. By default any free place. */
   readonly place?: number;
   /** Ends the wait, and withdraws the request. */
   readonly signal?: AbortSignal;
 }
+/** The group's decision on a booking request. */
 export type BookingOutcome =
   | { readonly status: 'confirmed'; readonly id: string; readonly place: number }
   /** `cancelled`: the request was withdrawn, or the slot deleted, before a decision. */

@@ -18,6 +18,7 @@ import type { Value } from '../../crdt/value.ts';
 import { cleanTitle } from '../../ui/values.ts';
 
 export const knownKinds = ['page', 'board', 'poll', 'bookings'] as const;
+/** The kinds of document that this version knows. */
 export type DocumentKind = (typeof knownKinds)[number];
 
 export interface CatalogueEntry {

@@ -6,13 +6,16 @@ import type { Model } from '../operation.ts';
 import { validatorOf } from '../validate.ts';
 import { indexesOf } from './register.ts';
 
+/** An invocation of `appendModel`. */
 export type AppendInput =
   | { readonly type: 'get'; readonly key: string }
   | { readonly type: 'put'; readonly key: string; readonly value: string }
   | { readonly type: 'append'; readonly key: string; readonly value: string };
 
+/** A response of `appendModel`. */
 export type AppendOutput = { readonly type: 'value'; readonly value: string } | { readonly type: 'done' };
 
+/** The sequential specification of strings with get, put and append. */
 export const appendModel: Model<string, AppendInput, AppendOutput> = {
   name: 'key-value append',
   initial: '',

@@ -15,10 +15,12 @@ import {
   type Value,
 } from './register.ts';
 
+/** An invocation of `casModel`. */
 export type CasInput<V = AnyValue> =
   | RegisterInput<V>
   | { readonly type: 'cas'; readonly key: string; readonly from: V; readonly to: V };
 
+/** A response of `casModel`. */
 export type CasOutput<V = AnyValue> =
   | RegisterOutput<V>
   | { readonly type: 'swapped' }
@@ -80,4 +82,5 @@ const model: Model<Value, CasInput<Value>, CasOutput<Value>> = {
   },
 };
 
+/** The sequential specification of registers with compare-and-set. */
 export const casModel: Model<AnyValue, CasInput, CasOutput> = model;

@@ -15,11 +15,13 @@
 import type { Model } from '../operation.ts';
 import { validatorOf } from '../validate.ts';
 
+/** An invocation of `lockModel`. */
 export type LockInput =
   | { readonly type: 'acquire'; readonly lock: string }
   | { readonly type: 'release'; readonly lock: string; readonly token: number }
   | { readonly type: 'check'; readonly lock: string; readonly token: number };
 
+/** A response of `lockModel`. */
 export type LockOutput =
   /** Answers of `acquire`. */
   | { readonly type: 'granted'; readonly token: number }
@@ -37,6 +39,7 @@ interface LockState {
   readonly highest: number;
 }
 
+/** The sequential specification of locks with fencing tokens. */
 export const lockModel: Model<LockState, LockInput, LockOutput> = {
   name: 'lock with tokens',
   initial: { holder: null, highest: 0 },

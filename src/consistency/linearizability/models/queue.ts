@@ -8,15 +8,18 @@
 import type { Model } from '../operation.ts';
 import { validatorOf } from '../validate.ts';
 
+/** An invocation of `queueModel`. */
 export type QueueInput =
   | { readonly type: 'enqueue'; readonly queue: string; readonly value: number }
   | { readonly type: 'dequeue'; readonly queue: string };
 
+/** A response of `queueModel`. */
 export type QueueOutput =
   | { readonly type: 'enqueued' }
   | { readonly type: 'dequeued'; readonly value: number }
   | { readonly type: 'empty' };
 
+/** The sequential specification of FIFO queues. */
 export const queueModel: Model<readonly number[], QueueInput, QueueOutput> = {
   name: 'queue',
   initial: [],

@@ -10,10 +10,12 @@ export type Value = number | string | boolean | object | null | undefined;
 // oxlint-disable-next-line typescript/no-explicit-any
 export type AnyValue = any;
 
+/** An invocation of `registerModel`. */
 export type RegisterInput<V = AnyValue> =
   | { readonly type: 'read'; readonly key: string }
   | { readonly type: 'write'; readonly key: string; readonly value: V };
 
+/** A response of `registerModel`. */
 export type RegisterOutput<V = AnyValue> =
   | { readonly type: 'value'; readonly value: V }
   | { readonly type: 'written' };
@@ -52,6 +54,7 @@ const model: Model<Value, RegisterInput<Value>, RegisterOutput<Value>> = {
       : undefined,
 };
 
+/** The sequential specification of read-write registers. */
 export const registerModel: Model<AnyValue, RegisterInput, RegisterOutput> = model;
 
 /** A number and the text that looks like it are two values. */

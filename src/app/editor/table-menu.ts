@@ -19,14 +19,14 @@ import { labels, type ActionId } from './words.ts';
 
 type Edits = (isMirrored: boolean) => Readonly<Partial<Record<ActionId, TableEdit>>>;
 
-const rowEdits = () => ({
+const rowEdits: Edits = () => ({
   addRowAbove: addRow(0),
   addRowBelow: addRow(1),
   moveRowUp: moveRow(-1),
   moveRowDown: moveRow(1),
   deleteRow,
 });
-const columnEdits = isMirrored => ({
+const columnEdits: Edits = isMirrored => ({
   addColumnLeft: addColumn(isMirrored ? 1 : 0),
   addColumnRight: addColumn(isMirrored ? 0 : 1),
   moveColumnLeft: moveColumn(isMirrored ? 1 : -1),

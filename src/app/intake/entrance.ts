@@ -12,6 +12,7 @@ import { extensionOf } from '../documents/file-names.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { kindOfFile } from './file-kinds.ts';
 import { tell } from '../../ui/tell.ts';
+import type {} from '../documents/dates/dates.ts';
 import type { Dropped } from './folders.ts';
 
 export interface BroughtFiles {
@@ -23,7 +24,6 @@ export interface BroughtFiles {
 declare global {
   interface HTMLElementEventMap {
     'files-brought': CustomEvent<BroughtFiles>;
-    'calendar-dropped': CustomEvent<File>;
   }
 }
 

@@ -1,7 +1,7 @@
 /** What the devices of a lock are called. A lock lists keys; names come from the log and from meetings. */
 import type { DeviceId } from '../../base/ids.ts';
 import { kindIn } from '../../space/locks/device-kind.ts';
-import { nameOfDevice } from '../people/device-name.ts';
+import { deviceLabel, nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { words } from './words.ts';
 import { nameOf } from '../../ui/names.ts';
@@ -54,7 +54,3 @@ export function namesOfRemoved(
     ),
   ];
 }
-
-/** A person's devices share a name. Settings shows each its own label. */
-export const deviceLabel = (kind: string | undefined, deviceId: DeviceId): string =>
-  `${kind ?? 'device'} ${deviceId.slice(0, 4).toUpperCase()}`;

@@ -3,9 +3,10 @@ import type { Offer } from '../../space/locks/locks.ts';
 import { nameOf } from '../../ui/names.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { NoticeText } from '../status/notice-text.ts';
-import { deviceLabel, knownName, namesOf, namesOfRemoved } from './names.ts';
+import { knownName, namesOf, namesOfRemoved } from './names.ts';
 import { notices, words } from './notice-words.ts';
 import { words as all } from './words.ts';
+import { deviceLabel } from '../people/device-name.ts';
 
 interface OfferQuestion {
   readonly text: NoticeText;

@@ -14,7 +14,7 @@ import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { lockIcon } from './icons.ts';
 import { keepNews, newsOf, type LockNews } from './lock-news.ts';
-import { namesOf, namesOfRemoved, deviceLabel, knownName } from './names.ts';
+import { namesOf, namesOfRemoved, knownName } from './names.ts';
 import { isOlderCopy } from './older-copy.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-locks.styles.ts';
@@ -27,6 +27,7 @@ import { setUrgency, type Urgency } from '../status/urgency.ts';
 import { notices, words, type EarlierLinks } from './notice-words.ts';
 import { offerQuestion } from './offer-question.ts';
 import { noticeText, type NoticeText } from '../status/notice-text.ts';
+import { deviceLabel } from '../people/device-name.ts';
 
 /** A link is mostly confirmed with the first device that is met. */
 const enteringMs = 10_000;
@@ -283,7 +284,7 @@ export class WsLocks extends LitElement {
 /** `isOffer`: the host does not close the earlier mailbox, since members may decline. */
 function earlierLinksOf(mailbox: SessionView['mailbox'], isOffer: boolean): EarlierLinks {
   if (mailbox === undefined) return 'ended';
-  if (mailbox.keepsEarlier === true && mailbox.isLockPending !== true) return 'openOldCopy';
+  if (mailbox.keepsEarlier && !mailbox.isLockPending) return 'openOldCopy';
   if (!mailbox.isLockHandedOver) return 'unconfirmed';
   return mailbox.hasLeftovers && isOffer ? 'openLeftovers' : 'ended';
 }

@@ -21,7 +21,7 @@ import { Following } from '../../ui/following.ts';
 import { tell } from '../../ui/tell.ts';
 import { filesIfAny } from '../attachments/entrance.ts';
 import { load } from '../chunks.ts';
-import { knownName, namesOf, deviceLabel } from './names.ts';
+import { knownName, namesOf } from './names.ts';
 import { isOlderCopy } from './older-copy.ts';
 import { factsOf, listedOf } from './device-facts.ts';
 import { makeLock } from './new-lock.ts';
@@ -38,6 +38,7 @@ import { styles } from './ws-new-lock.styles.ts';
 import { showModal } from '../../ui/back.ts';
 import { isAdmin, type AdminQuestion } from './admins.ts';
 import { guestLinksWarning } from '../documents/guest-links.ts';
+import { deviceLabel } from '../people/device-name.ts';
 
 const words = all.newLock;
 

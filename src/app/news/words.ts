@@ -7,13 +7,6 @@ export const words = {
   comingUp: 'Coming up',
   nothingComing: 'No bookings, due cards or unanswered polls.',
   introduce: 'Say who you are…',
-  name: 'Name',
-  nameQuestion: (now: string) => ({
-    title: 'What should the others call you?',
-    text: `Until you say, they see “${now}”.`,
-    no: 'Not now',
-    yes: 'Save',
-  }),
   nothing: 'Nothing new.',
   changed: 'Changed since you looked',
   allSeen: 'Mark all as seen',

@@ -20,3 +20,7 @@ export function deviceNamer(session: Session): (deviceId: DeviceId) => string | 
     return (person?.profile ?? known)?.name;
   };
 }
+
+/** A person's devices share a name. Settings shows each its own label. */
+export const deviceLabel = (kind: string | undefined, deviceId: DeviceId): string =>
+  `${kind ?? 'device'} ${deviceId.slice(0, 4).toUpperCase()}`;

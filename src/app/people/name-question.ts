@@ -3,7 +3,7 @@ import { html } from 'lit';
 import { nameLengthMax } from '../../base/limits.ts';
 import { askFor } from '../../ui/ask.ts';
 import { nameOf } from '../../ui/names.ts';
-import { words } from '../news/words.ts';
+import { words } from './words.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isDrawnName } from './first-profile.ts';
 

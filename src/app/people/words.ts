@@ -4,6 +4,13 @@ import { countOf } from '../../ui/quantities.ts';
 export const words = {
   people: 'People',
   yourName: 'Your name',
+  name: 'Name',
+  nameQuestion: (now: string) => ({
+    title: 'What should the others call you?',
+    text: `Until you say, they see “${now}”.`,
+    no: 'Not now',
+    yes: 'Save',
+  }),
   yourColour: 'Your colour',
   colourOf: (initials: string): string => `${initials}, your colour`,
   you: (otherTabs: number): string => (otherTabs === 0 ? 'You' : `You, in ${countOf(1 + otherTabs, 'tab')}`),

@@ -19,7 +19,6 @@ import {
 } from '../../space/recovery/lost-device.ts';
 import { isBlank, sendRecord } from '../../space/recovery/person-sync.ts';
 import { askFor } from '../../ui/ask.ts';
-import { deviceLabel } from '../locks/names.ts';
 import { words as lockWords } from '../locks/words.ts';
 import { type OpenSpace, applyRecord } from './open-spaces.ts';
 import type { Task, TaskContext } from './tasks.ts';
@@ -27,6 +26,7 @@ import { words as all } from './words.ts';
 import { firstPageIdOf } from '../../base/ids.ts';
 import { liveLinks } from '../../guests/members/links.ts';
 import { guestLinksWarning } from '../documents/guest-links.ts';
+import { deviceLabel } from '../people/device-name.ts';
 
 const words = all.lost;
 /** A thief can use the lost device's links in a second browser. Devices that came this recently are shown. */

@@ -7,7 +7,6 @@ import type { Person } from '../../space/recovery/person.ts';
 import type { PersonRecord } from '../../space/recovery/person-record.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
-import { deviceLabel } from '../locks/names.ts';
 import { legacyCodesOf, ownPerson } from '../people/own-person.ts';
 import { legacyCodesKey } from '../people/person-keys.ts';
 import { lostHref } from '../session/route.ts';
@@ -17,6 +16,7 @@ import { words } from './words.ts';
 import { type Notice, noticeBeside } from './ws-notice.ts';
 import { inOneTab } from '../../space/runtime/frozen-tabs.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
+import { deviceLabel } from '../people/device-name.ts';
 
 const checkMs = 2000;
 const fetchMs = 60_000;

@@ -12,7 +12,6 @@ import { PairingFailure } from '../../space/recovery/pairing.ts';
 import { showModal } from '../../ui/back.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
-import { deviceLabel } from '../locks/names.ts';
 import { ownPerson } from '../people/own-person.ts';
 import { hasRecord } from '../people/person-keys.ts';
 import { settingsHref, lostHref } from '../session/route.ts';
@@ -37,6 +36,7 @@ import { words } from './words.ts';
 import { aborted } from '../../space/runtime/frozen-tabs.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
 import { findPublicRoot } from '../session/public-root.ts';
+import { deviceLabel } from '../people/device-name.ts';
 import './ws-erase.ts';
 
 const styles = css`

@@ -22,8 +22,7 @@ import { storageWords as words, takenSentence } from './words.ts';
 import { styles } from './ws-storage.styles.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { isSafariTab } from '../session/safari.ts';
-import { nameOfDevice } from '../people/device-name.ts';
-import { deviceLabel } from '../locks/names.ts';
+import { deviceLabel, nameOfDevice } from '../people/device-name.ts';
 
 type NameOf = (space: string, day: string) => string;
 

@@ -69,3 +69,9 @@ export function editItems<Item extends Scheduled>(
       : []),
   ];
 }
+
+declare global {
+  interface HTMLElementEventMap {
+    'calendar-dropped': CustomEvent<File>;
+  }
+}

@@ -15,14 +15,16 @@ const expect = usualExpect.configure({ timeout: 600_000 });
 /** Asking thirty members is work for them. */
 const seldom = { intervals: [2000] };
 
+/** With mDNS, every tab on this machine would process every other tab's candidates. */
+const featuresOff = ['WebRtcHideLocalIpsWithMdns'];
 // The headless shell draws no window around each tab.
-test.use({ actionTimeout: 600_000, launchOptions: shellLaunch() ?? wholeLaunch() });
+test.use({ actionTimeout: 600_000, launchOptions: shellLaunch(featuresOff) ?? wholeLaunch(featuresOff) });
 
-let processes: ClassmateProcess[];
+let programs: ClassmateProcess;
 test.beforeEach(() => {
-  processes = Array.from({ length: 3 }, () => new ClassmateProcess());
+  programs = new ClassmateProcess();
 });
-test.afterEach(() => Promise.all(processes.map(process => process.close())));
+test.afterEach(() => programs.close());
 
 const statesOf = (members: readonly Classmate[]) => Promise.all(members.map(member => member.state()));
 const wordOf = (round: string, name: string): string => ` ${round}${name.slice(-2)}`;
@@ -77,11 +79,10 @@ test(
       const signaling = [`ws://127.0.0.1:${String(server.port)}/signal`];
       // One at a time: thirty devices have thirty processors, and these share a few.
       for (const name of names.slice(1)) {
-        const process = processes[members.length % processes.length]!;
-        if (members.length < tabCount) await openTab(name, link);
+        if (members.length > names.length - tabCount) await openTab(name, link);
         else
           members.push(
-            await process.open(name, { link, signaling, store: true, folder: info.outputPath(name) }),
+            await programs.open(name, { link, signaling, store: true, folder: info.outputPath(name) }),
           );
         await expect.poll(async () => (await members.at(-1)!.state()).text).toBe(blank);
       }

@@ -62,22 +62,24 @@ const SHELL = '/usr/bin/chromium-headless-shell';
 
 /**
  * How Playwright launches the whole browser.
+ * @param {readonly string[]} [alsoOff] as for `launchArgs`
  * @returns {{ args: string[], executablePath?: string }}
  */
-export function wholeLaunch() {
+export function wholeLaunch(alsoOff = []) {
   const executablePath = findChromium();
-  return { args: launchArgs(), ...(executablePath === undefined ? {} : { executablePath }) };
+  return { args: launchArgs(alsoOff), ...(executablePath === undefined ? {} : { executablePath }) };
 }
 
 /**
  * How it launches the headless shell; undefined if there is none, or `PEERLOOM_CHROMIUM` is set.
+ * @param {readonly string[]} [alsoOff]
  * @returns {{ args: string[], executablePath: string } | undefined}
  */
-export function shellLaunch() {
+export function shellLaunch(alsoOff = []) {
   if (process.env['PEERLOOM_CHROMIUM'] || !isProgram(SHELL)) return undefined;
   // A spare renderer is started for each context, and ends unused with it.
   return {
-    args: [...launchArgs(['SpareRendererForSitePerProcess']), '--disable-gpu'],
+    args: [...launchArgs(['SpareRendererForSitePerProcess', ...alsoOff]), '--disable-gpu'],
     executablePath: SHELL,
   };
 }

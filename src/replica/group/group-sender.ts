@@ -21,6 +21,13 @@ const standingEveryMs = 2000;
 const standingSoonestMs = 500;
 /** Through others, who have their own to say: less often, and not for every entry. */
 const relayedStandingEveryMs = 5000;
+/**
+ * Each relayed message costs a signature, and most pairs in a large room have no link. A follower needs
+ * nothing from a learner of the same leader, so that learner seldom repeats itself.
+ */
+const learnerStandingEveryMs = 60_000;
+/** A leader's heartbeats to an idle learner. On a link, the bundler gives them the same pace. */
+const relayedHeartbeatEveryMs = 1000;
 
 interface Said {
   readonly bytes: Uint8Array;
@@ -33,6 +40,10 @@ export class GroupSender {
   readonly #relay: Relay;
   readonly #said = new Map<LinkId, Said>();
   readonly #relayed = new Map<ReplicaId, Said>();
+  /** When a routine heartbeat was last relayed to each peer. */
+  readonly #heartbeatMs = new Map<ReplicaId, number>();
+  /** As of the latest standing. */
+  #isLeader = false;
   #charterSaidMs = -Infinity;
 
   constructor(host: GroupHost, knownMembers: KnownMembers, relay: Relay) {
@@ -42,7 +53,8 @@ export class GroupSender {
   }
 
   /** Where it is due. On a new link `charter` goes with it. */
-  standing(standing: Standing, charter: Charter | undefined): void {
+  standing(standing: Standing, charter: Charter | undefined, isVoter: boolean): void {
+    this.#isLeader = standing.role === 'leader';
     const nowMs = this.#host.clock.monotonicMs();
     const bytes = encodeStanding(standing);
     // How far it has come its frames tell those who need to know.
@@ -53,8 +65,9 @@ export class GroupSender {
       if (through !== undefined) {
         apart.add(replicaId);
         lasting ??= encodeStanding({ ...standing, ...nowhere });
-        if (!isConnected || !isDue(this.#relayed.get(replicaId), lasting, nowMs, relayedStandingEveryMs))
-          continue;
+        const isNeeded = isVoter || !followSameLeader(standing, this.#knownMembers.of(replicaId));
+        const everyMs = isNeeded ? relayedStandingEveryMs : learnerStandingEveryMs;
+        if (!isConnected || !isDue(this.#relayed.get(replicaId), lasting, nowMs, everyMs)) continue;
         this.#relayed.set(replicaId, { bytes: lasting, atMs: nowMs });
         this.#relay.send(replicaId, bytes);
         continue;
@@ -71,6 +84,7 @@ export class GroupSender {
     }
     for (const linkId of this.#said.keys()) if (!links.has(linkId)) this.#said.delete(linkId);
     for (const peer of this.#relayed.keys()) if (!apart.has(peer)) this.#relayed.delete(peer);
+    for (const peer of this.#heartbeatMs.keys()) if (!apart.has(peer)) this.#heartbeatMs.delete(peer);
   }
 
   /**
@@ -105,6 +119,11 @@ export class GroupSender {
     const peer = tabs.find(({ isConnected }) => isConnected) ?? tabs[0];
     if (peer === undefined) return;
     const { replicaId, linkId, through } = peer;
+    if (through !== undefined && isRoutine && this.#isLeader) {
+      const nowMs = this.#host.clock.monotonicMs();
+      if (nowMs - (this.#heartbeatMs.get(replicaId) ?? -Infinity) < relayedHeartbeatEveryMs) return;
+      this.#heartbeatMs.set(replicaId, nowMs);
+    }
     const bytes = encodeFrame(frame);
     if (through !== undefined) this.#relay.send(replicaId, bytes);
     else
@@ -120,6 +139,13 @@ export class GroupSender {
 
 /** Of a member that is in no log yet, and of what a standing says that changes with every entry. */
 export const nowhere = { commitIndex: 0, applied: 0, lastTerm: 0, lastIndex: 0 };
+
+const followSameLeader = (own: Standing, other: Standing | undefined): boolean =>
+  own.role === 'follower' &&
+  other?.role === 'follower' &&
+  own.charterId === other.charterId &&
+  own.leaderId !== 0 &&
+  own.leaderId === other.leaderId;
 
 function isDue(said: Said | undefined, bytes: Uint8Array, nowMs: number, everyMs: number): boolean {
   if (said === undefined) return true;

@@ -222,7 +222,7 @@ export class Group {
       this.#local.carryOut(this.#parts.firstSeat?.pass(nowMs, this.#local.driver) ?? []);
   }
   #sendStanding(): void {
-    this.#parts.sender.standing(this.#local.standing(), this.#local.announcedCharter);
+    this.#parts.sender.standing(this.#local.standing(), this.#local.announcedCharter, this.votesWithOthers);
   }
   #lead(nowMs: number, driver: Driver): void {
     const isLongHidden = this.#parts.attention.isLongHidden(nowMs);

@@ -42,7 +42,7 @@ async function shareWithMailbox(writer: Writer): Promise<string> {
 }
 
 /** Closes the tab once the mailbox has all that it has, with the name in its log. */
-async function leave(writer: Writer): Promise<void> {
+async function leave(writer: Writer, saved = 'and on the server'): Promise<void> {
   const isSent = () =>
     writer.page.evaluate(async () => {
       const session = globalThis.peerloom?.session;
@@ -52,7 +52,7 @@ async function leave(writer: Writer): Promise<void> {
       return isNamed && (await session?.mailbox?.sync())?.isCurrent;
     });
   await expect.poll(isSent).toBe(true);
-  await expect(writer.pill).toContainText('and on the server');
+  await expect(writer.pill).toContainText(saved);
   expect(writer.errors).toEqual([]);
   await writer.page.close();
 }
@@ -529,7 +529,7 @@ test('a tab of a7ae960a and one of today’s take turns in one mailbox', async (
         })
         .toContain(words);
     }
-    await leave(bo);
+    await leave(bo, 'and in the mailbox');
     await leave(ana);
   } finally {
     await released.close();

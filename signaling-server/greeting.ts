@@ -77,7 +77,7 @@ async function lanLines({ port }: SignalingServer, { address, tls }: Lan): Promi
     // White on black, whatever the terminal's colours are.
     ...(process.stdout.isTTY ? rows.map(row => `\u001b[97;40m${row}\u001b[0m`) : rows),
     '',
-    'The phone’s browser will warn about the certificate. Go on if it shows this SHA-256 fingerprint:',
+    'The phone’s browser will warn about the certificate. Continue if it shows this SHA-256 fingerprint:',
     `  ${new X509Certificate(tls.cert).fingerprint256}`,
     'Phones’ copies depend on this address: if it changes, they need a new invitation.',
     'Loading the app offline needs a trusted certificate (docs/hosting.md).',

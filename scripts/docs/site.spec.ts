@@ -44,14 +44,16 @@ test('every link, anchor and picture exists, and no page loads from another orig
 test('the reference has the public methods of every entry point, and no internal ones', () => {
   for (const entry of Object.keys(manifest.exports).filter(path => path !== './package.json'))
     expect(
-      htmlByPage.get(`dist-lib/reference/peerloom.${entry.slice(2)}.html`)?.includes('id="example"'),
+      [...htmlByPage].some(
+        ([page, html]) => page.includes(`/peerloom.${entry.slice(2)}.`) && html.includes('id="example"'),
+      ),
       entry,
     ).toBe(true);
   const reference = [...htmlByPage].filter(([page]) => page.startsWith('dist-lib/')).join();
   const has = (part: string): boolean => reference.includes(part);
   const wanted = ['id="documentlist"', 'whenSynced(', 'tryTransact(', 'Undoes the last transaction'];
   expect(wanted.filter(has)).toEqual(wanted);
-  expect(['#private', '<h3 id="edits"', 'id="replicadriver"'].filter(has)).toEqual([]);
+  expect(['#private', 'Class.Edits.html', 'Class.ReplicaDriver.html'].filter(has)).toEqual([]);
 });
 
 test('each reader has a sidebar, and search and the dark theme need no other origin', async ({ page }) => {
@@ -75,7 +77,7 @@ test('each reader has a sidebar, and search and the dark theme need no other ori
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
   for (const [query, address] of [
     ['recovery code', /keeping-safe\.html#recovery-code/],
-    ['whenDelivered', /peerloom\.space\.html#whendelivered/],
+    ['whenDelivered', /peerloom\.space\.Class\.Space\.html#whendelivered/],
   ] as const) {
     await page.getByRole('button', { name: 'Search' }).click();
     await page.getByRole('searchbox').fill(query);

@@ -142,9 +142,9 @@ export function decidingWords(
   if (group.isPaused)
     return {
       tone: 'waiting',
-      sentence: 'The others went on without this device, so it confirms no bookings.',
+      sentence: 'The others continued without this device, so it confirms no bookings.',
       detail:
-        'What you see here may be out of date. Open a new link from them, or choose “Go on separately” above.',
+        'What you see here may be out of date. Open a new link from them, or choose “Keep a separate space” above.',
     };
   const stranded = voters.find(
     ({ isReachable, deviceId }) => !isReachable && deviceId && needsLink(deviceId),
@@ -152,7 +152,7 @@ export function decidingWords(
   if (stranded !== undefined && reachable < majority)
     return {
       tone: 'waiting',
-      sentence: `The always-on copy “${name(stranded.deviceId)}” needs a new link, so new bookings wait.`,
+      sentence: `The unattended computer “${name(stranded.deviceId)}” needs a new link, so new bookings wait.`,
       detail: 'Get one from Share, and start the copy again with it.',
     };
   if (state === 'none' || state === 'waiting' || voters.length === 0 || protection === undefined)

@@ -395,7 +395,9 @@ describe('notices', () => {
   test('an offer without this device is told; once it is accepted, the person has to decide', async () => {
     locks.show({ leftBehind: { ...signed, acceptedBy: undefined } });
     open();
-    await expect.element(notice()).toHaveTextContent('Ana continued without this device today. Nobody else');
+    await expect
+      .element(notice())
+      .toHaveTextContent('Ana continued without this device today. Your changes no longer reach Ana');
     await notice().getByRole('button', { name: 'Close' }).click();
     await expect.element(notice()).not.toBeInTheDocument();
     locks.show({ leftBehind: { ...signed, acceptedBy: device(2) } });
@@ -408,7 +410,7 @@ describe('notices', () => {
   test('[LOCK42] a split is shown until it is closed', async () => {
     locks.show({ split: signed });
     open();
-    await expect.element(notice()).toHaveTextContent(/split in two.*under the name Ana.*open its link/);
+    await expect.element(notice()).toHaveTextContent(/split in two.*open its link.*called Ana/);
     await notice().getByRole('button', { name: 'Close' }).click();
     await expect.element(notice()).not.toBeInTheDocument();
   });

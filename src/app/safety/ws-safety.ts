@@ -181,7 +181,9 @@ export class WsSafety extends LitElement {
     if (session === undefined) return nothing;
     const { facts, actions } = words;
     const lost = this.person?.record.lost.map(deviceOf) ?? [];
-    const devices = session.status().devices.filter(({ deviceId }) => !lost.includes(deviceId));
+    // The pill's status, so that the two agree.
+    const status = this.view?.calm ?? session.status();
+    const devices = status.devices.filter(({ deviceId }) => !lost.includes(deviceId));
     const { runtime } = session;
     const mailbox = session.mailbox?.status;
     const vault = this.vault?.view();

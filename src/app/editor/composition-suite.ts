@@ -106,6 +106,9 @@ export function compositionSuite(open: typeof openEditor, preview: Extension): v
 
   const table = '| A |\n| - |\n';
   const cases = [
+    ['- [ ] a\n‸\nb', ['few', ' ', 'more'], '- [ ] a\nfew more\nb'],
+    ['- a\n\n‸\n\n- b', ['few'], '- a\n\nfew\n\n- b'],
+    ['> a\n‸\nb', ['few'], '> a\nfew\nb'],
     ['Bring **very ‸warm** coats‸ today', ['few'], 'Bring **very** few today'],
     ['a ‸b [c‸d](www.e.org)', ['xy'], 'a xy[d](www.e.org)'],
     ['a **‸b‸** c', ['xy'], 'a **xy** c'],

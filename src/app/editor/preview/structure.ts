@@ -2,8 +2,16 @@
 
 import { syntaxTree } from '@codemirror/language';
 import type { Range, RangeSet, Extension } from '@codemirror/state';
-import { BlockWrapper, Decoration, EditorView, ViewPlugin, type DecorationSet } from '@codemirror/view';
+import {
+  BlockWrapper,
+  Decoration,
+  EditorView,
+  ViewPlugin,
+  type DecorationSet,
+  type ViewUpdate,
+} from '@codemirror/view';
 import { InSight } from '../in-sight.ts';
+import { composed } from '../markup/composed.ts';
 
 const list = BlockWrapper.create({ tagName: 'div', attributes: { role: 'list' } });
 
@@ -43,7 +51,19 @@ function rolesIn({ state, viewport }: EditorView): DecorationSet {
   return Decoration.set([...roles].map(([at, role]) => role.range(at)));
 }
 
+/**
+ * A first letter can take its line into a list or out of one. Moving the line's element would end a composition,
+ * and the keyboard would then repeat that letter. So the lists stay as they are until the word is finished.
+ */
+const wrappers = ViewPlugin.define(view => ({
+  lists: listsIn(view),
+  update({ state, changes }: ViewUpdate): void {
+    this.lists = state.field(composed, false) === undefined ? listsIn(view) : this.lists.map(changes);
+  },
+}));
+
 export const structure: Extension = [
-  EditorView.blockWrappers.of(listsIn),
+  wrappers,
+  EditorView.blockWrappers.of(view => view.plugin(wrappers)?.lists ?? BlockWrapper.set([])),
   ViewPlugin.define(view => new InSight(view, rolesIn), { decorations: drawn => drawn.decorations }),
 ];

@@ -33,13 +33,16 @@ const PARTS = {
   browser: options => inVitest(['--project=browser'], 30, options),
   // One worker for each core: a test's pages and server fill one.
   e2e: options => endToEnd(test => !test.isAlone, ['--workers=100%'], 55, options),
-  'e2e-alone': options => endToEnd(test => test.isAlone, ['--output=test-results/alone'], 12, options),
+  'e2e-alone': options =>
+    endToEnd(test => test.isAlone && !isClass(test), ['--output=test-results/alone'], 12, options),
+  'e2e-class': options => endToEnd(isClass, ['--output=test-results/class'], 18, options),
 };
 
 /** Every randomized test imports one of these, and is in one of these parts. */
 const SEED_SOURCES = ['scripts/commit.mjs', 'scripts/test/fast-check.ts'];
 const SEEDED_PARTS = ['unit', 'simulation', 'browser'];
 
+const isClass = ({ file }) => file === 'e2e/class.spec.ts';
 const commit = () => commitSeed({ PEERLOOM_SEED: 'commit' });
 const say = line => process.stdout.write(`${line}\n`);
 const limitOf = (minutes, { tiers }) => (tiers.includes('slow') ? 10 * minutes : minutes);
@@ -251,7 +254,7 @@ try {
       runParts(['checks', 'build', 'simulation', 'plants', 'unit'], options),
       runParts(['browser'], options),
     ]);
-    await runParts(['e2e', 'e2e-alone'], options);
+    await runParts(['e2e', 'e2e-alone', 'e2e-class'], options);
   } else await runChanged(options.since);
   if (options.isWholeTier) results.push(...untestedFeatures(results));
   // After a failure, the builds or the list may be incomplete.

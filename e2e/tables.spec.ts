@@ -125,6 +125,7 @@ for (const [version, commit] of [
         for (const writer of [old, old, old, today, today, today]) {
           const { keyboard } = writer.page;
           const cells = writer.editor.locator('th, td');
+          await cells.first().waitFor();
           const index = random.below(await cells.count());
           await cells.nth(index).click();
           const kind = random.below(5);

@@ -4,7 +4,7 @@
  */
 import type { DocumentId, SpaceId } from '../../base/ids.ts';
 import { beginningsOf } from '../../crdt/text/beginnings.ts';
-import type { Divergence } from '../../replica/log/divergence.ts';
+import { textsIn, type Divergence } from '../../replica/log/divergence.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { ApartStretch } from '../../replica/documents/text-timeline.ts';
 import type { SpaceDocuments, TextSession } from '../../space/documents.ts';
@@ -71,8 +71,7 @@ export class LocalDocuments {
         return driver.replica.delivered.at(-1)?.pack !== undefined && !driver.replica.isBatching;
       },
       get isFirstCopy() {
-        const { delivered } = driver.replica;
-        return isNewcomer && (delivered.at(delivered.length - 1)?.stamp.wallMs ?? 0) < performance.timeOrigin;
+        return isNewcomer && lastEditMs(driver.replica, documentId) < performance.timeOrigin;
       },
       get isNewHere() {
         const beginnings = beginningsOf(driver.replica.text(documentId));
@@ -112,4 +111,16 @@ export class LocalDocuments {
     const { LogReader, readTimeline } = await import('../history/timeline.ts');
     return (await readTimeline(new LogReader(this.#replica), documentId, lanes.fork)).merge(lanes);
   }
+}
+
+/** Meeting a newcomer makes members write a few batches, such as their names, which arrive with the first copy. */
+const otherBatchesMax = 64;
+
+/** When this text was last edited; 0 if not in the latest batches. */
+function lastEditMs({ delivered }: Replica, documentId: DocumentId): number {
+  for (let at = delivered.length - 1; at >= Math.max(0, delivered.length - otherBatchesMax); at--) {
+    const batch = delivered.at(at);
+    if (batch !== undefined && textsIn(batch.body).includes(documentId)) return batch.stamp.wallMs;
+  }
+  return 0;
 }

@@ -102,7 +102,7 @@ export class EntranceController implements ReactiveController {
 
   /** True if it is one calendar file, on a document that takes dates. */
   #addDates(event: Event, [file, ...others]: readonly Dropped[]): boolean {
-    const target = around(event, 'ws-bookings, ws-poll');
+    const target = around(event, '[data-takes-dates]');
     const isCalendar = file instanceof File && others.length === 0 && extensionOf(file.name) === 'ics';
     if (!isCalendar || target === undefined || this.#host.session?.isReader !== false) return false;
     event.preventDefault();

@@ -56,7 +56,7 @@ import type { Edit } from '../../../workspace/model/edits.ts';
 import { items, sheetOf } from './items.ts';
 import '../../people/ws-avatar.ts';
 import '../../../ui/ws-menu.ts';
-import { editItems } from '../dates/dates.ts';
+import { editItems, takeCalendars } from '../dates/dates.ts';
 import { placesOf } from './places.ts';
 import { askSlots } from './add-slots.ts';
 import { shownTitle } from '../dates/local-dates.ts';
@@ -75,10 +75,7 @@ export class WsBookings extends DocumentScreen {
 
   constructor() {
     super();
-    this.addEventListener(
-      'calendar-dropped',
-      ({ detail }) => void askSlots(this, this.editing, 1, { calendar: detail }),
-    );
+    takeCalendars(this, calendar => void askSlots(this, this.editing, 1, { calendar }));
   }
 
   protected readonly items = items;

@@ -1,4 +1,5 @@
 /** What sheets and polls use of this folder. Temporal and ical.js are loaded with their first use. */
+import type { ReactiveElement } from 'lit';
 import { saveFile } from '../../../ui/save-file.ts';
 import { tell } from '../../../ui/tell.ts';
 import type {} from '../../status/remark-controller.ts';
@@ -33,6 +34,12 @@ export async function chooseDates(host: HTMLElement, request: DatesRequest): Pro
     reportUnloaded(host, error);
     return request.lines && 'text';
   }
+}
+
+/** A calendar file that is dropped on `host` goes to `add`, instead of being attached. */
+export function takeCalendars(host: ReactiveElement, add: (calendar: File) => void): void {
+  host.addController({ hostConnected: () => host.toggleAttribute('data-takes-dates', true) });
+  host.addEventListener('calendar-dropped', ({ detail }) => add(detail));
 }
 
 export function downloadCalendar(host: HTMLElement, name: string, events: readonly CalendarEvent[]): void {

@@ -22,7 +22,7 @@ import type { Step } from '../editing.ts';
 import { takesLists } from '../takes-lists.ts';
 import { type Edit, setValue } from '../../../workspace/model/edits.ts';
 import { datedTitle } from '../../../ui/time-span.ts';
-import { chooseDates, mayBeDates, editItems } from '../dates/dates.ts';
+import { chooseDates, mayBeDates, editItems, takeCalendars } from '../dates/dates.ts';
 import { dateGrid } from './date-grid.ts';
 import { gridStyles } from './date-grid.styles.ts';
 import {
@@ -96,7 +96,7 @@ export class WsPoll extends DocumentScreen {
 
   constructor() {
     super();
-    this.addEventListener('calendar-dropped', ({ detail }) => void this.#addDates({ calendar: detail }));
+    takeCalendars(this, calendar => void this.#addDates({ calendar }));
   }
 
   /** Dates make it a poll with several choices. */

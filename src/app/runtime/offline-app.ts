@@ -14,12 +14,14 @@ import { scriptUrl } from '../../ui/trusted.ts';
  * page reloads, and reloads once more after that.
  */
 const stuckMs = 2_000;
+/** The reload's own requests can hold the new worker up again. After this many, the person is asked anew. */
+const stuckReloadsMax = 4;
 /**
  * On the first visit the worker copies what a page needs. That must wait while the page is being opened
  * and somebody's first words are on their way.
  */
 const firstTimeAfterMs = 3_000;
-/** In the tab's session storage: the person has agreed, and the page was reloaded for that. */
+/** In the tab's session storage: how often the page was reloaded since the person agreed. */
 const agreedKey = 'peerloom:new-version';
 
 /** Calls `ready` with a function that applies the waiting version and reloads the page. */
@@ -35,25 +37,25 @@ export async function registerServiceWorker(
     await new Promise(resolve => setTimeout(resolve, firstTimeAfterMs));
   }
   const registration = await serviceWorker.register(scriptUrl(`${appRoot}sw.js`));
-  let applying = sessionStorage.getItem(agreedKey) !== null;
+  const agreed = sessionStorage.getItem(agreedKey);
   sessionStorage.removeItem(agreedKey);
-  const offer = () => {
-    ready(() => {
-      applying = true;
-      const { waiting } = registration;
-      // Somebody agreed in another tab, so the version is active here already. Only this page is
-      // still the old one.
-      if (waiting === null) {
-        location.reload();
-        return;
-      }
-      waiting.postMessage({ type: 'SKIP_WAITING' });
-      setTimeout(() => {
-        sessionStorage.setItem(agreedKey, '');
-        location.reload();
-      }, stuckMs);
-    });
+  const reloads = Number(agreed);
+  let applying = agreed !== null;
+  const apply = (): void => {
+    applying = true;
+    const { waiting } = registration;
+    // The new version is active, and only this page is still the old one.
+    if (waiting === null) {
+      location.reload();
+      return;
+    }
+    waiting.postMessage({ type: 'SKIP_WAITING' });
+    setTimeout(() => {
+      sessionStorage.setItem(agreedKey, String(reloads + 1));
+      location.reload();
+    }, stuckMs);
   };
+  const offer = (): void => ready(apply);
   let isControlled = serviceWorker.controller !== null;
   serviceWorker.addEventListener('controllerchange', () => {
     if (applying) location.reload();
@@ -62,8 +64,8 @@ export async function registerServiceWorker(
     else if (isControlled) offer();
     isControlled = true;
   });
-  // The reload activated the worker, but the worker before it still answered that reload.
-  if (applying && registration.waiting === null) location.reload();
+  // The old worker has answered the reload, even if that reload then activated the new one.
+  if (applying && (registration.waiting === null || reloads < stuckReloadsMax)) apply();
   // Without an active worker this is the first installation, which replaces nothing.
   const installed = () => {
     if (registration.waiting !== null && registration.active !== null) offer();

@@ -5,7 +5,8 @@ const choiceKey = 'peerloom-notifications';
 
 export const canNotify = (): boolean => 'Notification' in globalThis;
 export const notifies = (): boolean =>
-  canNotify() && Notification.permission === 'granted' && keptChoice(choiceKey) === 'on';
+  // Reading the permission waits for the browser's process, so it comes last.
+  keptChoice(choiceKey) === 'on' && canNotify() && Notification.permission === 'granted';
 
 export async function setNotifying(isOn: boolean): Promise<void> {
   keepChoice(choiceKey, isOn ? 'on' : 'off');

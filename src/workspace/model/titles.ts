@@ -2,11 +2,19 @@
 import { shownText } from '../text/shown-text.ts';
 import { frontMatterEnd } from './front-matter.ts';
 
+/** Each keystroke asks for its page's title, and few change that line. */
+let lastParsed: { readonly start: string; readonly words: string | undefined } | undefined;
+
 /** The words of a line without its Markdown marks; undefined: it has none. */
 function wordsOf(line: string): string | undefined {
   // A line may be as long as a book.
-  const markdown = line
-    .slice(0, 400)
+  const start = line.slice(0, 400);
+  if (lastParsed?.start !== start) lastParsed = { start, words: parseWords(start) };
+  return lastParsed.words;
+}
+
+function parseWords(start: string): string | undefined {
+  const markdown = start
     .trim()
     // Other programs' links and tags, in an imported page.
     .replace(/\[\[(?:[^[\]|]*\|)?([^[\]]*)\]\](?!\()/g, '$1')

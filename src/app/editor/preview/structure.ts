@@ -1,7 +1,7 @@
 /** Gives screen readers the headings and lists of the visible lines, which are otherwise all alike to them. */
 
 import { syntaxTree } from '@codemirror/language';
-import type { Range, RangeSet, Extension } from '@codemirror/state';
+import type { EditorState, Range, RangeSet, Extension } from '@codemirror/state';
 import {
   BlockWrapper,
   Decoration,
@@ -51,14 +51,23 @@ function rolesIn({ state, viewport }: EditorView): DecorationSet {
   return Decoration.set([...roles].map(([at, role]) => role.range(at)));
 }
 
+const isComposing = (state: EditorState): boolean => state.field(composed, false) !== undefined;
+
 /**
  * A first letter can take its line into a list or out of one. Moving the line's element would end a composition,
  * and the keyboard would then repeat that letter. So the lists stay as they are until the word is finished.
  */
 const wrappers = ViewPlugin.define(view => ({
   lists: listsIn(view),
-  update({ state, changes }: ViewUpdate): void {
-    this.lists = state.field(composed, false) === undefined ? listsIn(view) : this.lists.map(changes);
+  update({ state, startState, changes, viewportChanged }: ViewUpdate): void {
+    if (isComposing(state)) this.lists = this.lists.map(changes);
+    else if (
+      isComposing(startState) ||
+      !changes.empty ||
+      viewportChanged ||
+      syntaxTree(state) !== syntaxTree(startState)
+    )
+      this.lists = listsIn(view);
   },
 }));
 

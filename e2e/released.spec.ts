@@ -181,10 +181,10 @@ for (const commit of ['a15199c', 'c81ba9bf', 'c55d35de', 'a7ae960a'])
       await before.type('Written before. ');
       const { hash } = new URL(await before.shareLink());
       const today = await Writer.open(await browser.newContext(), `${url}/s${hash}`, 'Today');
-      await expect(today.editor).toContainText('Written before.');
-      await today.append('Written today. ');
+      await today.shows('Written before. ');
+      await today.append('Written today.');
       await expect(before.editor).toContainText('Written today.');
-      await before.append('And again before.');
+      await before.append(' And again before.');
       await today.shows('Written before. Written today. And again before.');
       for (const writer of [before, today])
         await expect

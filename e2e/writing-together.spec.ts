@@ -89,7 +89,7 @@ test('undo takes back only my own words, and remote edits leave my caret alone',
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('start ');
   const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');
-  await expect(bo.editor).toContainText('start');
+  await bo.shows('start ');
   await bo.append('[bo]');
   await expect(ana.editor).toContainText('[bo]');
   await ana.page.keyboard.press('ControlOrMeta+Home');

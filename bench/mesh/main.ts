@@ -175,7 +175,12 @@ async function main(): Promise<void> {
     row('a message at a member, p99', 'ms', [quantile(heard.latenciesMs, 0.99)]);
     row('a message everywhere', 'ms', heard.lastMs);
     row('pushed twice, a message', 'count', [heard.duplicates]);
-    must('members that a message did not come to', heard.missed, 0);
+    // An author's first message is flooded, which builds its tree. Now the same authors write again.
+    const again = await messages(workers, count, 'a');
+    row('a later message at a member, median', 'ms', [quantile(again.latenciesMs, 0.5)]);
+    row('a later message at a member, p95', 'ms', [quantile(again.latenciesMs, 0.95)]);
+    row('pushed twice, a later message', 'count', [again.duplicates]);
+    must('members that a message did not come to', heard.missed + again.missed, 0);
 
     const killed = workers.slice(0, Math.max(1, Math.round(killedShare * processes)));
     workers = workers.slice(killed.length);

@@ -2,6 +2,7 @@
  * `npm run bench -- typing`: how long a keystroke takes to reach the others' editors, what it costs,
  * and what an idle tab costs. See bench/README.md.
  */
+import { resolve } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { errorMessage } from '../../src/base/errors.ts';
@@ -80,6 +81,8 @@ function readOptions() {
       idle: { type: 'string', default: '15' },
       cpus: { type: 'string' },
       throttle: { type: 'string', default: '1' },
+      interval: { type: 'string', default: '120' },
+      beside: { type: 'string' },
       only: { type: 'string' },
     },
   });
@@ -87,9 +90,12 @@ function readOptions() {
   const only = values.only?.split(',') ?? libraries;
   if (!only.every(library => libraries.includes(library)))
     throw new Error(`--only takes some of ${libraries.join(', ')}; got "${values.only}".`);
+  const taking = contestants.filter(({ library }) => only.includes(library));
+  if (values.beside !== undefined) taking.push(new Peerloom([], resolve(values.beside)));
   return {
     ...values,
-    taking: contestants.filter(({ library }) => only.includes(library)),
+    taking,
+    keyIntervalMs: wholeOption('interval', values.interval),
     peers: values.peers.split(',').map(count => wholeOption('peers', count, 2)),
     runs: wholeOption('runs', values.runs),
     keys: wholeOption('keys', values.keys),
@@ -108,9 +114,17 @@ function sayThreads(heading: string, times: ReadonlyMap<string, number>): void {
 
 /** A library that fails stays out of the remaining turns; the others go on. */
 async function takeTurns(peers: number, options: Options): Promise<Row[]> {
-  const { taking, runs, keys, idleMs, throttle, threads } = options;
+  const { taking, runs, keys, idleMs, throttle, keyIntervalMs, threads } = options;
   const document = prose(documentLines);
-  const typing = { peers, document, keys: keystrokes(warmUp + keys), warmUp, idleMs, throttle };
+  const typing = {
+    peers,
+    document,
+    keys: keystrokes(warmUp + keys),
+    warmUp,
+    idleMs,
+    throttle,
+    keyIntervalMs,
+  };
   const results = taking.map(contestant => ({
     contestant,
     done: [] as Figures[],

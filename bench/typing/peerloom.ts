@@ -14,21 +14,25 @@ interface Hook {
 }
 
 export class Peerloom implements Contestant {
-  readonly library = 'peerloom';
+  readonly library: string;
+  readonly #checkout: string | undefined;
   readonly #serverArgs: readonly string[];
 
-  constructor(serverArgs: readonly string[] = []) {
+  /** `checkout`: the folder of another version, which must be built. */
+  constructor(serverArgs: readonly string[] = [], checkout?: string) {
+    this.library = checkout === undefined ? 'peerloom' : 'beside';
+    this.#checkout = checkout;
     this.#serverArgs = serverArgs;
   }
 
   async prepare(): Promise<void> {
-    await buildApp();
+    if (this.#checkout === undefined) await buildApp();
   }
 
   async open(): Promise<Space> {
     const port = await freePort();
     const server = await startServer(
-      ['--import', 'tsx', join('signaling-server', 'main.ts'), ...this.#serverArgs],
+      ['--import', 'tsx', join(this.#checkout ?? '', 'signaling-server', 'main.ts'), ...this.#serverArgs],
       port,
     );
     let invitation: Promise<string> | undefined;

@@ -15,10 +15,6 @@ import { patienceMs } from '../server.ts';
 import type { Contestant, Space } from './contestant.ts';
 
 /**
- * Longer than nearly every keystroke takes to arrive, so that they do not queue behind each other.
- */
-const keyIntervalMs = 120;
-/**
  * Connecting, compiling, first layouts and the installation of a service worker in each context are
  * over by then.
  */
@@ -36,6 +32,8 @@ export interface Typing {
   readonly idleMs: number;
   /** How many times slower the typist's page runs while it types. */
   readonly throttle?: number;
+  /** Must be longer than all tabs need for a key, or the latency measures a queue. */
+  readonly keyIntervalMs?: number;
 }
 
 export interface Figures {
@@ -97,7 +95,7 @@ async function measure(
   typing: Typing,
   open: (url: string, script?: string) => Promise<Page>,
 ): Promise<Figures> {
-  const { peers, document, keys, warmUp, idleMs, throttle = 1 } = typing;
+  const { peers, document, keys, warmUp, idleMs, throttle = 1, keyIntervalMs = 120 } = typing;
   const typist = await open(space.firstUrl);
   await typist.locator('.cm-content').focus();
   await typist.keyboard.press('ControlOrMeta+a');

@@ -31,8 +31,8 @@ const PARTS = {
   simulation: options => inVitest(['--project=simulation'], 20, options),
   plants: options => inVitest(['--project=plants'], 12, options),
   browser: options => inVitest(['--project=browser'], 30, options),
-  // One worker for each core: a test's pages and server fill one.
-  e2e: options => endToEnd(test => !test.isAlone, ['--workers=100%'], 55, options),
+  // A test waits for timers about a third of its time, so three of them fill two cores.
+  e2e: options => endToEnd(test => !test.isAlone, ['--workers=150%'], 55, options),
   'e2e-alone': options =>
     endToEnd(test => test.isAlone && !isClass(test), ['--output=test-results/alone'], 12, options),
   'e2e-class': options => endToEnd(isClass, ['--output=test-results/class'], 18, options),

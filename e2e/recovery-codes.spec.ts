@@ -98,6 +98,8 @@ test('[LOCK31] five locks after printing a code, a founder recovers, also a late
 
   const page = await phoneWithCode(browser, url, code);
   await expect(page.getByRole('dialog').getByRole('link')).toHaveCount(2);
+  await press(page, 'Keep my old device');
+  await expect(page.getByText('Did you lose your old device?')).toHaveCount(0);
   const back = await Writer.open(eli.page.context(), url);
   await removes(await enter(page, 'Choir'), back, 'Eli');
   await expect(notice(back)).toContainText('Ana changed');

@@ -53,7 +53,9 @@ test('the reference has the public methods of every entry point, and no internal
   const has = (part: string): boolean => reference.includes(part);
   const wanted = ['id="documentlist"', 'whenSynced(', 'tryTransact(', 'Undoes the last transaction'];
   expect(wanted.filter(has)).toEqual(wanted);
-  expect(['#private', 'Class.Edits.html', 'Class.ReplicaDriver.html'].filter(has)).toEqual([]);
+  expect(['#private', '.Edits.html', '.ReplicaDriver.html'].filter(has)).toEqual([]);
+  // The text of a heading, since the public property `edits` has the same id.
+  expect(reference.match(/<h\d[^>]*>(?:Edits|ReplicaDriver)\b/g)).toBeNull();
 });
 
 test('each reader has a sidebar, and search and the dark theme need no other origin', async ({ page }) => {

@@ -12,6 +12,7 @@ export const FEATURES = [
   ['working offline', 'app/offline app/status', 'e2e/writing-together.spec.ts › browser closed and server stopped'],
   ['boards, polls, bookings and news', 'app/documents app/news', 'e2e/week.spec.ts › a club plans a date'],
   ['search, settings and accessibility', 'app/workspace app/page app/search app/settings', 'e2e/every-screen.spec.ts › every screen, light, 1280'],
+  ['a newcomer’s name, and other spaces', 'app/people app/workspace', 'e2e/newcomer.spec.ts'],
   ['many peers across a partition', 'bookings', 'e2e/bookings.spec.ts › five devices'],
   ['the network view', 'app/network', 'e2e/every-screen.spec.ts › every screen, light, 1280'],
   ['reviewing a merge', 'app/merge', 'e2e/every-screen.spec.ts › every screen, light, 1280'],

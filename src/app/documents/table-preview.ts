@@ -1,9 +1,9 @@
 /** Shows how a table will be read, and lets the person choose its header, its rows and its columns. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { countOf } from '../../ui/quantities.ts';
 import { cardValues, mapCardValues } from '../../workspace/model/card-values.ts';
 import { guessLayout, headerRowMax, type Layout, type Role, type TablePreview } from './table-layout.ts';
+import { words } from './table-preview-words.ts';
 
 const roleNames: Readonly<Record<Role, string>> = {
   title: 'Title',
@@ -84,7 +84,7 @@ export function tablePreview(props: Props): TemplateResult {
       .slice(0, headerRowMax)
       .map((cells, at) => `${String(at + 1)}: ${cells.filter(Boolean).join(', ').slice(0, 40)}`),
   ];
-  return html`<p class="said" role="status">Is “${table.name}” read correctly?</p>
+  return html`<p class="said" role="status">${words.question(table.name)}</p>
     <label class="choice">
       Header row
       <select @change=${(event: Event) => change(guessLayout(rows, Number(valueOf(event))))}>
@@ -105,11 +105,11 @@ export function tablePreview(props: Props): TemplateResult {
       </table>
     </div>
     <div class="actions">
-      <button type="button" class="button quiet" @click=${stop}>Stop</button>
-      ${table.canBePage === true && roles.some(role => role !== 'skip') ? html`<button type="button" class="button" @click=${() => accept({ ...layout, isPage: true }, false)}>Make a page with a table</button>` : nothing}
-      ${hasMore ? html`<button type="button" class="button" @click=${() => accept(layout, true)}>Add, and don’t ask again</button>` : nothing}
+      <button type="button" class="button quiet" @click=${stop}>${words.stop}</button>
+      ${table.canBePage === true && roles.some(role => role !== 'skip') ? html`<button type="button" class="button" @click=${() => accept({ ...layout, isPage: true }, false)}>${words.makePage}</button>` : nothing}
+      ${hasMore ? html`<button type="button" class="button" @click=${() => accept(layout, true)}>${words.addAll}</button>` : nothing}
       <button type="button" class="button primary" @click=${() => accept(layout, false)}>
-        Add ${countOf(rows.length - header - 1 - skipped.length, 'row')}
+        ${words.add(rows.length - header - 1 - skipped.length)}
       </button>
     </div>`;
 }

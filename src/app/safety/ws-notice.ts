@@ -1,5 +1,5 @@
 /** A line under the bar about the person's devices or browser, until it is answered. */
-import { LitElement, html, type TemplateResult } from 'lit';
+import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { lockIcon } from '../locks/icons.ts';
@@ -36,7 +36,7 @@ class WsNotice extends LitElement {
       notice.answered(isYes);
     };
     return html`<section aria-label=${title}>
-      ${lockIcon}
+      ${notice.urgency === 'tip' ? nothing : lockIcon}
       <div class="says">${noticeText([title, about, details])}</div>
       <div class="buttons">
         ${no && html`<button type="button" class="button" @click=${answer(false)}>${no}</button>`}

@@ -10,7 +10,9 @@ import { tierInPlaywright } from './tiers.mjs';
 /** `report` is undefined if the runner crashed before it wrote one. */
 async function runWithReport(script, args, options) {
   const file = join(tmpdir(), `peerloom-report-${randomUUID()}.json`);
-  const exit = await run(script, args, { ...options, env: { ...options.env, PEERLOOM_REPORT: file } });
+  // Tests start hundreds of Node processes, which need no outside host. Each would parse these certificates first.
+  const env = { ...options.env, PEERLOOM_REPORT: file, NODE_EXTRA_CA_CERTS: undefined };
+  const exit = await run(script, args, { ...options, env });
   try {
     return { exit, report: JSON.parse(readFileSync(file, 'utf8')) };
   } catch {

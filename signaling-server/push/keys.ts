@@ -29,9 +29,14 @@ export async function openKeys(mailboxDir: string): Promise<ServerKeys> {
     `${made}.new`,
     Buffer.from(JSON.stringify({ version: 1, vapid: newKey(), sealing: newKey() })),
   );
-  // This fails if there are keys already, and then those count.
-  await link(made, file).catch(() => undefined);
-  await rm(made);
+  try {
+    await link(made, file);
+  } catch (error) {
+    // Keys that exist already count.
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+  } finally {
+    await rm(made);
+  }
   const { vapid, sealing } = JSON.parse(await readFile(file, 'utf8')) as Record<
     'vapid' | 'sealing',
     JsonWebKey

@@ -137,7 +137,10 @@ test('in a space that nobody founded, a lock is an offer', { tag: '@slow' }, asy
   ] as const) {
     await expect(writer.editor).toContainText('Before.');
     await writer.append(`${name}. `);
-    for (const other of [ana, bo, eli]) await expect.poll(() => other.text()).toContain(`${name}. `);
+    for (const other of [ana, bo, eli]) {
+      await expect(other.editor).toContainText(`${name}.`);
+      await expect.poll(() => other.text()).toContain(`${name}. `);
+    }
   }
 
   await askToRemove(ana, 'Eli');
@@ -173,6 +176,7 @@ test(
       const ana = await come(browser, url, 'Ana');
       await ana.type('Before. ');
       const bo = await come(browser, `${earlierUrl}/s${new URL(await ana.shareLink()).hash}`, 'Bo');
+      await expect(bo.editor).toContainText('Before.');
       await expect.poll(() => bo.text()).toBe('Before. ');
       await bo.append('Bo. ');
       await ana.shows('Before. Bo. ');

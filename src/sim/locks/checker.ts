@@ -7,7 +7,7 @@ import type { BatchId, DocumentId } from '../../base/ids.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { TraceEvent } from '../../base/trace.ts';
 import type { Keyring } from '../../base/keyring.ts';
-import { checkpointVersion } from '../../replica/history/history.ts';
+import { isCheckpoint } from '../../replica/history/checkpoint.ts';
 import { deviceOf } from '../../space/locks/lock-state.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import type { StoreTransaction } from '../../storage/store.ts';
@@ -248,11 +248,12 @@ export class LocksChecker implements SyncChecker<TabView> {
     const world = this.#world;
     const { history } = world;
     const { replica, node } = tab;
+    // A checkpoint's version depends on the log's length and forks, not on locks.
     if (snapshot && replica.gate === undefined)
       must(
-        snapshot.state[0] === 1 || snapshot.state[0] === checkpointVersion,
+        snapshot.state[0] === 1 || isCheckpoint(snapshot.state),
         rules.unlocked,
-        () => `${nameOf(tab)} keeps a snapshot of a later version`,
+        () => `${nameOf(tab)} keeps a snapshot of version ${String(snapshot.state[0])}`,
       );
     for (const { batchId } of node.device.isElis ? batches : []) {
       const known = history.batches.get(batchId);

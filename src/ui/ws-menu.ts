@@ -64,7 +64,13 @@ export class WsMenu extends LitElement {
     this.open = event.newState === 'open';
     if (this.#hadFocus) this.trigger.focus();
     this.#hadFocus = false;
-    if (!this.open) return;
+  }
+
+  /** The focus moves at once: on a busy device the next key arrives before the `toggle` event. */
+  #toggle(): void {
+    this.menu.togglePopover();
+    if (!this.menu.matches(':popover-open')) return;
+    this.performUpdate();
     this.#place();
     this.#buttons[0]?.focus();
   }
@@ -101,7 +107,7 @@ export class WsMenu extends LitElement {
         aria-haspopup="menu"
         aria-expanded=${this.open ? 'true' : 'false'}
         title=${this.label}
-        @click=${() => this.menu.togglePopover()}
+        @click=${() => this.#toggle()}
       >
         <slot></slot>
       </button>

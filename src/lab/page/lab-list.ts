@@ -145,14 +145,10 @@ export class LabList extends LitElement {
     return html`<button type="button" class="trigger" popovertarget="list" @click=${() => (this.text = '')}>
         ${icons.search}Experiments
       </button>
-      <nav
-        id="list"
-        popover
-        aria-label="Experiments"
-        @toggle=${() => this.panel.querySelector('input')?.focus()}
-      >
+      <nav id="list" popover aria-label="Experiments">
         <input
           type="search"
+          autofocus
           aria-label="Search experiments"
           placeholder="Search for a term: Raft, quorum, CRDT, CAP…"
           .value=${this.text}

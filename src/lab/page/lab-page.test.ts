@@ -175,6 +175,13 @@ test('the list is grouped by module, and searched by term', async () => {
   expect(list.getByRole('link', { name: /^Consensus/ }).query()).toBeNull();
 });
 
+test.for(['Experiments', 'Partition'])('%s takes the focus before the next key can arrive', async name => {
+  await open();
+  const trigger = button(name).element() as HTMLElement;
+  trigger.click();
+  expect((trigger.getRootNode() as ShadowRoot).activeElement?.localName).toBe('input');
+});
+
 test('a line drawn over the map parts who is on either side', async () => {
   const lab = await open();
   const map = lab.renderRoot.querySelector('lab-map')!;

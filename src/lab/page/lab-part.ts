@@ -64,8 +64,9 @@ export class LabPart extends LitElement {
   @query('.trigger') private trigger!: HTMLElement;
   @query('[popover]') private panel!: HTMLElement;
 
-  #opened(event: ToggleEvent): void {
-    if (event.newState !== 'open') return;
+  #toggle(): void {
+    this.panel.togglePopover();
+    if (!this.panel.matches(':popover-open')) return;
     this.chosen = new Set();
     const { right, bottom } = this.trigger.getBoundingClientRect();
     this.panel.style.left = `${String(Math.max(8, right - 236))}px`;
@@ -95,16 +96,11 @@ export class LabPart extends LitElement {
         type="button"
         class="button trigger"
         aria-haspopup="dialog"
-        @click=${() => this.panel.togglePopover()}
+        @click=${() => this.#toggle()}
       >
         Partition
       </button>
-      <div
-        popover
-        role="dialog"
-        aria-label="Partition"
-        @toggle=${(event: ToggleEvent) => this.#opened(event)}
-      >
+      <div popover role="dialog" aria-label="Partition">
         <fieldset>
           <legend>Cut off from the rest</legend>
           ${devices.map(

@@ -120,8 +120,25 @@ async function scripted(link: string): Promise<GuestClient> {
     },
     decodeFragment(new URL(link).hash.slice(1))!,
   );
-  await client.refresh();
+  await expect
+    .poll(async () => {
+      await client.refresh();
+      return client.failure;
+    })
+    .not.toBe('unreachable');
   return client;
+}
+
+/** Refreshes as the guests' pages do, also after a dropped connection. A refusal is not tried again, and fails. */
+async function expectAll(guests: GuestClient[], expected: GuestClient['delivery']): Promise<void> {
+  const isWaiting = ({ failure, delivery }: GuestClient) =>
+    failure === undefined ? delivery !== expected : failure === 'unreachable';
+  await expect
+    .poll(async () => {
+      await Promise.all(guests.filter(isWaiting).map(guest => guest.refresh()));
+      return new Set(guests.map(({ failure, delivery }) => failure ?? delivery));
+    })
+    .toEqual(new Set([expected]));
 }
 
 test('three guests answer on phones while the organiser is away, two of them for the last place', async ({
@@ -286,9 +303,7 @@ test('200 guests behind one address count once, for two members and a tab of c55
       return guest;
     }),
   );
-  // A guest's page tries again after a dropped connection. No guest may be refused.
-  for (const guest of guests) if (guest.failure === 'unreachable') await guest.refresh();
-  expect(new Set(guests.map(({ delivery, failure }) => failure ?? delivery))).toEqual(new Set(['sent']));
+  await expectAll(guests, 'sent');
   await bo.page.context().setOffline(false);
   await ana.writer.switchLinks(['Bo'], true);
   await Promise.all(
@@ -299,8 +314,7 @@ test('200 guests behind one address count once, for two members and a tab of c55
   const totals = [/\b200 yes/, /\b50 yes.*\b30 if/];
   for (const { page } of [ana, bo]) await expect(page.locator('ws-poll .sum')).toHaveText(totals);
   await expect.poll(async () => Object.keys((await scripted(link)).view?.receipts ?? {}).length).toBe(200);
-  await Promise.all(guests.map(guest => guest.refresh()));
-  expect(new Set(guests.map(({ delivery }) => delivery))).toEqual(new Set(['received']));
+  await expectAll(guests, 'received');
   expect(JSON.stringify(guests[0]?.view)).not.toContain('Parent');
   expect(server.warned).toBe('');
   await bo.page.close();

@@ -173,3 +173,35 @@ test(
     });
   },
 );
+
+test(
+  'a new version that stays stuck is offered again after four reloads',
+  { tag: '@slow' },
+  async ({ context }) => {
+    await context.addInitScript(() => {
+      const { prototype } = ServiceWorker;
+      prototype.postMessage = new Proxy(Reflect.get(prototype, 'postMessage'), {
+        apply(post, worker, args: [{ type: string }]) {
+          if (args[0].type !== 'SKIP_WAITING') Reflect.apply(post, worker, args);
+          else sessionStorage.setItem('ignored', String(Number(sessionStorage.getItem('ignored')) + 1));
+        },
+      });
+    });
+    await withApp(async (url, publish) => {
+      const ana = await Writer.open(context, url, 'Ana');
+      await ana.type('Kept.');
+      await ana.installed();
+      await ana.page.reload();
+      await ana.ready();
+      await publish();
+      await look(ana.page);
+      let reloads = 0;
+      ana.page.on('domcontentloaded', () => (reloads += 1));
+      await ana.page.getByRole('button', { name: 'Reload' }).click();
+      await expect.poll(() => reloads).toBe(4);
+      await expect(ana.page.getByText('A new version is ready.')).toBeVisible();
+      await ana.shows('Kept.');
+      expect(await ana.page.evaluate(() => sessionStorage.getItem('ignored'))).toBe('4');
+    });
+  },
+);

@@ -178,5 +178,5 @@ async function meansHarm(server: AppServer, browser: Browser, texts: typeof heav
 test('a page that means harm runs nothing and asks for nothing', ({ browser, server }) =>
   meansHarm(server, browser, heavy.slice(0, 1)));
 
-test('a page that means harm, with megabytes of it, freezes nobody @slow', ({ browser, server }) =>
+test('a page that means harm, with megabytes of it, freezes nobody @slow @alone', ({ browser, server }) =>
   meansHarm(server, browser, heavy));

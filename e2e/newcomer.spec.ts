@@ -28,6 +28,7 @@ test('a phone is asked for a name, reads no jargon, and reaches its other space 
   await isPlain('People can then open the link');
   await page.keyboard.press('Escape');
   await expect(page.locator('ws-pill')).toContainText('and on the server');
+  await expect(page.getByText('The others don’t know who you are')).toHaveCount(0);
 
   await page.goto(club);
   await isPlain('The others don’t know who you are');

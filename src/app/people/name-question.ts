@@ -11,7 +11,9 @@ import { isDrawnName } from './first-profile.ts';
 export const needsName = (session: SpaceSession): boolean =>
   !session.isReader &&
   isDrawnName(session.profile().name) &&
-  (session.met().size + session.people().length > 0 || session.status().devices.length > 0);
+  (session.met().size > 0 ||
+    session.people().some(({ self }) => !self) ||
+    session.status().devices.length > 0);
 
 export async function askName(session: SpaceSession): Promise<void> {
   const form = await askFor(

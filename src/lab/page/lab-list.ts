@@ -108,6 +108,13 @@ export class LabList extends LitElement {
   @query('[popover]') private panel!: HTMLElement;
 
   readonly #close = (): void => this.panel.hidePopover();
+  /** Instead of the button's default action, so that the field has the focus before the next key. */
+  readonly #toggle = (event: Event): void => {
+    event.preventDefault();
+    this.text = '';
+    this.panel.togglePopover();
+    this.panel.querySelector('input')?.focus();
+  };
 
   #link({ id, title, subtitle, terms }: Listing, isFound = false): TemplateResult {
     return html`<a
@@ -142,13 +149,12 @@ export class LabList extends LitElement {
       if (event.key === 'Enter' && this.text.trim() !== '')
         this.panel.querySelector<HTMLElement>(':scope > a')?.click();
     };
-    return html`<button type="button" class="trigger" popovertarget="list" @click=${() => (this.text = '')}>
+    return html`<button type="button" class="trigger" popovertarget="list" @click=${this.#toggle}>
         ${icons.search}Experiments
       </button>
       <nav id="list" popover aria-label="Experiments">
         <input
           type="search"
-          autofocus
           aria-label="Search experiments"
           placeholder="Search for a term: Raft, quorum, CRDT, CAP…"
           .value=${this.text}

@@ -79,6 +79,7 @@ function readOptions() {
       keys: { type: 'string', default: '60' },
       // One period of y-webrtc's awareness renewal, which is all that it sends when idle.
       idle: { type: 'string', default: '15' },
+      settle: { type: 'string', default: '70' },
       cpus: { type: 'string' },
       throttle: { type: 'string', default: '1' },
       interval: { type: 'string', default: '120' },
@@ -100,6 +101,7 @@ function readOptions() {
     runs: wholeOption('runs', values.runs),
     keys: wholeOption('keys', values.keys),
     throttle: wholeOption('throttle', values.throttle),
+    settleMs: 1000 * wholeOption('settle', values.settle),
     idleMs: 1000 * wholeOption('idle', values.idle),
   };
 }
@@ -114,13 +116,14 @@ function sayThreads(heading: string, times: ReadonlyMap<string, number>): void {
 
 /** A library that fails stays out of the remaining turns; the others go on. */
 async function takeTurns(peers: number, options: Options): Promise<Row[]> {
-  const { taking, runs, keys, idleMs, throttle, keyIntervalMs, threads } = options;
+  const { taking, runs, keys, settleMs, idleMs, throttle, keyIntervalMs, threads } = options;
   const document = prose(documentLines);
   const typing = {
     peers,
     document,
     keys: keystrokes(warmUp + keys),
     warmUp,
+    settleMs,
     idleMs,
     throttle,
     keyIntervalMs,

@@ -18,7 +18,7 @@ import type { Contestant, Space } from './contestant.ts';
  * Connecting, compiling, first layouts and the installation of a service worker in each context are
  * over by then.
  */
-const settleMs = 10_000;
+const settleMsDefault = 10_000;
 /** Work that a keystroke only schedules, such as storing and acknowledging, counts too. */
 const trailingMs = 1000;
 
@@ -28,6 +28,8 @@ export interface Typing {
   /** One key a character; the first `warmUp` of them are typed and checked, but not counted. */
   readonly keys: string;
   readonly warmUp: number;
+  /** From the last join to the first measurement. A space's idle traffic rises after its first minute. */
+  readonly settleMs?: number;
   /** How long the pages are watched while nobody types, before the first key. */
   readonly idleMs: number;
   /** How many times slower the typist's page runs while it types. */
@@ -121,7 +123,7 @@ async function measure(
       page.evaluate(() => (globalThis as unknown as Recording).typingRecorder.lastLine() === ''),
     ),
   );
-  await wait(settleMs);
+  await wait(typing.settleMs ?? settleMsDefault);
   const [sentBefore, idleFromMs] = [await messagesSentBy(pages), performance.now()];
   const idleCpu = await processorTimeDuring(browser, () => wait(idleMs));
   const idleSeconds = (performance.now() - idleFromMs) / 1000;

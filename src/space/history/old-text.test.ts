@@ -51,7 +51,9 @@ test.for(origins)('replacements of text from %s compete', { tags: 'rest' }, orig
     const search = () => weavesOf(bo.page.crdt(), edits, () => edits, replica);
     search();
     await scene.settle();
-    const found = search()?.flatMap(({ recent }) => replacementsIn(recent, new Set(), false, new Repair()));
+    const found = search()?.flatMap(({ recent }) =>
+      replacementsIn(recent, new Set(), new Set(), false, new Repair()),
+    );
     expect(found?.flatMap(({ versions }) => versions.map(({ text }) => text)).sort()).toEqual(['150', '185']);
   });
 });

@@ -21,7 +21,7 @@ import { isReadingInserts } from './older-inserts.ts';
 import { lineStartsIn } from './own-lines.ts';
 import { editsIn, weavesOf, type Weave } from './read-weaves.ts';
 import { repairMarkup } from './repair-markup.ts';
-import { replacementsIn, type Replacement } from './replacements.ts';
+import { isTypo, replacementsIn, type Replacement } from './replacements.ts';
 import { Repair, shownOf, split, splitCells, textOf, unreadable, type Char, type Edit } from './weave.ts';
 import type { Batches } from '../../../replica/documents/text-ops.ts';
 import { undoneRivals } from './undone-rivals.ts';
@@ -71,8 +71,10 @@ function examine(
       start => inline.find(({ at, isShown }) => isShown && at >= start.at)?.at ?? [],
     ),
   );
+  // The insertion of a typo may be older than the recent edits.
+  const typos = new Set(chars.filter(isTypo).map(({ id }) => id));
   const found = partsOf(inline, inlineStarts).flatMap(part =>
-    replacementsIn(part.chars, marks, part.isCell, repair),
+    replacementsIn(part.chars, marks, typos, part.isCell, repair),
   );
   found.push(...moved);
   if (isIncomplete(recent)) return found;

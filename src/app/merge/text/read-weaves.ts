@@ -38,7 +38,13 @@ export function editsIn(window: Batches, log: Log): ReadonlyMap<DocumentId, read
     for (const [documentId, ops] of textOpsIn(batch, log)) {
       const [edits, clock] = [texts.get(documentId) ?? [], clocks[order]];
       if (clock !== undefined)
-        edits.push({ replicaId: batch.replicaId, clock, order, ops: withoutLargeDeletion(ops) });
+        edits.push({
+          replicaId: batch.replicaId,
+          clock,
+          order,
+          wallMs: batch.stamp.wallMs,
+          ops: withoutLargeDeletion(ops),
+        });
       texts.set(documentId, edits);
     }
   return texts;

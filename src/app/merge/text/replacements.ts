@@ -1,6 +1,8 @@
 /** Finds words and numbers that several people replaced at once, and that now read as none of them wrote. */
 import type { ReplicaId } from '../../../base/ids.ts';
+import type { OpId } from '../../../crdt/context.ts';
 import { readInline } from '../../editor/markup/read.ts';
+import { runsOf } from '../../editor/markup/roles.ts';
 import {
   after,
   editsOf,
@@ -81,6 +83,20 @@ function isOrphanedCorrection(letters: readonly Char[], base: Version, version: 
   );
 }
 
+const typoLifeMsMax = 3000;
+
+/**
+ * Whether its author alone deleted it, right after typing it. Others may have typed beside it meanwhile, but they
+ * did not build on it. That does not hold for a digit, without which a number is another number.
+ */
+export const isTypo = ({ insertedBy, deletedBy, isShown, text }: Char): boolean =>
+  !isShown &&
+  !/\p{N}/u.test(text) &&
+  deletedBy.every(
+    ({ replicaId, wallMs }) =>
+      replicaId === insertedBy?.replicaId && wallMs - insertedBy.wallMs <= typoLifeMsMax,
+  );
+
 function isCompeting(
   letters: readonly Char[],
   base: Version,
@@ -111,7 +127,10 @@ function isCompeting(
     new Set(texts).size === 1 ||
     isInvented(wordsIn) ||
     (old.length === 0 && writers.length > 1) ||
-    old.some(char => writers.filter(({ version }) => !isIn(version, char)).length > 1)
+    // One deletion that two sides have seen is not two replacements.
+    old.some(
+      char => char.deletedBy.length > 1 && writers.filter(({ version }) => !isIn(version, char)).length > 1,
+    )
   );
 }
 
@@ -158,10 +177,35 @@ function replacementOf(
   return first && last ? [{ first, last, versions, kept, dropped }] : [];
 }
 
-/** `marks`: those of the characters that are formatting. The same replacement by all is made to stand once. */
+/**
+ * The separators beside which other people began to edit only after they had seen them. Connected people who
+ * type in one paragraph make all of it one round, and without these it would be one token.
+ */
+function sharedSeparators(chars: readonly Char[], isSeparator: (char: Char) => boolean): Set<Char> {
+  const runs = runsOf(chars, (a, b) => a.insertedBy?.replicaId === b.insertedBy?.replicaId);
+  // Typing on accepts nothing, so a letter counts from the beginning of its author's run.
+  const runStarts = new Map(runs.flatMap(run => run.map(char => [char, run[0]?.insertedBy])));
+  const words = split(chars, isSeparator);
+  const shared = new Set<Char>();
+  for (const [n, { lead, chars: word }] of words.entries()) {
+    if (lead?.insertedBy === undefined) continue;
+    const { insertedBy } = lead;
+    const others = [...(words[n - 1]?.chars ?? []), ...word]
+      .flatMap(char => char.deletedBy.concat(runStarts.get(char) ?? []))
+      .filter(({ replicaId }) => replicaId !== insertedBy.replicaId);
+    if (others.length > 0 && others.every(edit => after(edit)(insertedBy))) shared.add(lead);
+  }
+  return shared;
+}
+
+/**
+ * `marks`: those of the characters that are formatting. `typos`: the very `id` objects of those that pass `isTypo`.
+ * The same replacement by all is made to stand once.
+ */
 export function replacementsIn(
   chars: readonly Char[],
   marks: ReadonlySet<Char>,
+  typos: ReadonlySet<OpId>,
   isCell: boolean,
   repair: Repair,
 ): Replacement[] {
@@ -177,12 +221,13 @@ export function replacementsIn(
     for (const char of [shownOf(chars)[0], shownOf(chars).at(-1)])
       if (char && isBlank(char)) syntax.add(char);
   const escaped = new Set(chars.filter((_, n) => chars[n - 1]?.text === '\\'));
+  const isSeparator = (char: Char): boolean => char.isShown && !escaped.has(char) && boundary.test(char.text);
+  const shared = sharedSeparators(chars, isSeparator);
+  // Any other new separator is inside its author's version, which may have several words.
   const isBoundary = (char: Char): boolean =>
     syntax.has(char) ||
-    (char.isShown &&
-      !escaped.has(char) &&
-      !(char.insertedBy && contested.has(char.insertedBy)) &&
-      boundary.test(char.text));
+    shared.has(char) ||
+    (isSeparator(char) && !(char.insertedBy && contested.has(char.insertedBy)));
   return split(chars, isBoundary).flatMap(({ chars: token }) => {
     const letters = token.filter(char => !marks.has(char));
     const round = roundsOf(editsOf(letters)).at(-1);
@@ -198,8 +243,9 @@ export function replacementsIn(
     );
     const shown = shownOf(disputed);
     const texts = sides.map(({ version }) => textOf(viewOf(disputed, version)));
-    if (sides.length < 2 || texts.includes(textOf(shown)) || !isCompeting(disputed, base, sides, isCell))
-      return [];
+    if (sides.length < 2 || texts.includes(textOf(shown))) return [];
+    const intended = disputed.filter(char => !typos.has(char.id));
+    if (!isCompeting(intended, base, sides, isCell)) return [];
     if (texts.join().includes(unreadable)) return [];
     if (new Set(texts).size > 1) return replacementOf(token, disputed, base, sides);
     repair.rewrite(shown, texts[0] ?? '', letters[0]?.at ?? 0);

@@ -14,6 +14,8 @@ export interface Edit {
   readonly clock: Clock;
   /** Rises in the order of delivery. */
   readonly order: number;
+  /** Comparable only among one author's edits. */
+  readonly wallMs: number;
   readonly ops: readonly TextOp[];
 }
 

@@ -18,6 +18,8 @@ const redialMs = 250;
 export class Mesh implements Medium {
   nowMs = 1000;
   readonly ends: readonly End[];
+  /** Links are numbered from 1, as they are made. */
+  delayMsOf = (link: number): number => 40 + ((link * 110) % 200);
   readonly #heap = new EventHeap();
   readonly #online = new Set<End>();
   readonly #links = new Map<string, Link>();
@@ -89,7 +91,7 @@ export class Mesh implements Medium {
 
   #link(ends: readonly End[]): void {
     const linkId = String(this.#linksMade++);
-    this.#links.set(linkId, { ends, delayMs: 40 + ((this.#linksMade * 110) % 200) });
+    this.#links.set(linkId, { ends, delayMs: this.delayMsOf(this.#linksMade) });
     for (const { driver } of ends) driver.step({ type: 'link-up', linkId });
   }
 

@@ -1,0 +1,139 @@
+/** Several connected people type in one paragraph. Their keys cross on the way, so all of it is one concurrent round. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { SeededRandom } from '../../../base/random.ts';
+import { page as pageId } from '../../../replica/line.testing.ts';
+import type { PageSession } from '../../session/document-session.ts';
+import { Mesh } from '../../testing/random-user/mesh.ts';
+import { deviceOn } from '../../testing/two-devices.ts';
+import { openConflicts } from '../conflicts.ts';
+
+/** Among three, Ana is 200 ms from Bo and 300 ms from Cleo. Those two are 400 ms apart. */
+async function connectedDevices(count: number, start: string) {
+  const mesh = new Mesh(count);
+  mesh.delayMsOf = link => 100 * (1 + link);
+  const devices = mesh.ends.map((end, n) => deviceOn(end, `Person ${String(n)}`));
+  const upkeeps = devices.map(({ upkeep }) => upkeep());
+  const pass = async (forMs: number) => {
+    await mesh.run(forMs);
+    for (const upkeep of upkeeps) upkeep.tick(mesh.nowMs);
+  };
+  const pages = devices.map(({ session }) => session.pageOf(pageId));
+  const settle = async () => {
+    for (let second = 0; second < 12; second++) await pass(1000);
+    expect(new Set(pages.map(page => page.text())).size).toBe(1);
+    const conflicts = openConflicts(devices[0]!.session);
+    return {
+      text: pages[0]!.text(),
+      versions: conflicts.map(({ versions }) => versions.map(({ text }) => text).sort()),
+    };
+  };
+  pages[0]!.replace(0, 0, start);
+  for (const end of mesh.ends) mesh.connect(end);
+  await settle();
+  return { pages, pass, settle };
+}
+
+/** Yields after each key. A word begins at the start of some word or at the end, and some keys follow a corrected typo. */
+function* typing(page: PageSession, words: readonly (readonly string[])[], random: SeededRandom) {
+  for (const keys of words) {
+    const starts = [0, ...[...page.text().matchAll(/ /g)].map(({ index }) => index + 1)];
+    let at = [0, page.text().length, starts[random.below(starts.length)]!][random.below(3)]!;
+    for (const key of keys)
+      for (const typed of random.below(4) === 0 ? ['x', key] : [key]) {
+        page.replace(at, at, typed);
+        const anchor = page.anchorOf(at, at + typed.length);
+        yield;
+        const { from, to } = page.placeOf(anchor)!;
+        if (typed === 'x') page.replace(from, to, '');
+        at = typed === 'x' ? from : to;
+      }
+  }
+}
+
+const lettersOf = (text: string): string => [...text.replaceAll(' ', '')].sort().join('');
+
+const styles = {
+  'whole words': (mark: string, n: number) => [`${mark}${String(n)} `],
+  'single keys': (mark: string, n: number) => [mark, 'klmnopqrst'[n % 10]!, mark, ' '],
+};
+
+async function expectAllKept(style: keyof typeof styles, count: number, wordsEach: number, seed: number) {
+  const random = new SeededRandom(seed);
+  const { pages, pass, settle } = await connectedDevices(count, 'start ');
+  const words = pages.map((_, who) =>
+    Array.from({ length: wordsEach }, (_, n) => styles[style]('abcde'[who]!, n)),
+  );
+  const typists = pages.map((page, who) => typing(page, words[who]!, random));
+  while (typists.length > 0) {
+    const who = random.below(typists.length);
+    if (typists[who]!.next().done) typists.splice(who, 1);
+    await pass(20 + random.below(100));
+  }
+  const { text, versions } = await settle();
+  expect(versions).toEqual([]);
+  expect(lettersOf(text)).toBe(lettersOf(`start${words.flat(2).join('')}`));
+}
+
+test('people who correct their own typos compete with nobody', async () => {
+  await expectAllKept('whole words', 2, 12, 21);
+  await expectAllKept('whole words', 3, 12, 7);
+  await expectAllKept('single keys', 3, 12, 1);
+});
+
+test('the same holds for random typing that outlasts a search', { tags: 'rest' }, async () => {
+  const style = fc.constantFrom('whole words', 'single keys');
+  await fc.assert(
+    fc.asyncProperty(style, fc.integer({ min: 2, max: 4 }), fc.constant(40), fc.nat(), expectAllKept),
+    {
+      numRuns: 8,
+    },
+  );
+});
+
+/** Replaces `old`, which follows `before`. */
+function retype(page: PageSession | undefined, before: string, old: string, typed: string): void {
+  expect(page!.text()).toContain(before + old);
+  const at = page!.text().indexOf(before + old) + before.length;
+  page!.replace(at, at + old.length, typed);
+}
+
+test('in a passage that was just typed, only the value that two people replace competes', async () => {
+  const { pages, pass, settle } = await connectedDevices(3, 'Plan: ');
+  const [ana, bo, cleo] = pages;
+  retype(ana, 'Plan: ', '', 'buy nets for 120 euros');
+  retype(bo, '', '', 'Our ');
+  await pass(450);
+  retype(ana, 'euros', '', ' by May');
+  retype(bo, 'for ', '120', '150');
+  retype(cleo, 'for ', '120', '180');
+  const { text, versions } = await settle();
+  expect(versions).toEqual([['150', '180']]);
+  expect(text).toMatch(/^Our Plan: buy nets for 1[58]0 euros by May$/);
+});
+
+test('a replacement does not compete with someone who has seen it', async () => {
+  const { pages, pass, settle } = await connectedDevices(3, 'Buy nets');
+  const [ana, bo, cleo] = pages;
+  retype(ana, 'Buy ', 'nets', 'boats');
+  retype(cleo, 'nets', '', ' today');
+  await pass(250);
+  retype(ana, 'boats', '', ' here');
+  retype(bo, 'Buy ', '', 'big x');
+  await pass(20);
+  retype(bo, 'big ', 'x', '');
+  const { text, versions } = await settle();
+  expect(versions).toEqual([]);
+  expect(text).toMatch(/^Buy big boats (?:here today|today here)$/);
+});
+
+test('a replacement of several words stays whole when its author types on beside the other one', async () => {
+  const { pages, pass, settle } = await connectedDevices(2, 'Meet on Friday here');
+  const phrases = ['Thursday morning', 'Sat or Sunday, late'];
+  for (let key = 0; key < 20; key++)
+    for (const [who, phrase] of phrases.entries()) {
+      retype(pages[who], phrase.slice(0, key), key === 0 ? 'Friday' : '', phrase.charAt(key));
+      await pass(60);
+    }
+  expect((await settle()).versions).toEqual([[...phrases].sort()]);
+});

@@ -4,6 +4,7 @@ import { askToRemove, button, come, notice, pressAndFollow } from './access-scre
 import { Booker, errorsOf } from './booking.ts';
 import { neverStable } from './group-tuning.ts';
 import { linkOf, lockStateOf, lockWithout, worksUnder } from './locked.ts';
+import { Keys } from './keys.ts';
 import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 
@@ -105,7 +106,7 @@ test('a writer who becomes a reader sees and exports the words that only they ha
     /My own chapter\.[^]*My own comment[^]*Club notes\. My own/,
   );
   await eli.page.keyboard.press('Escape');
-  await eli.page.keyboard.press('ControlOrMeta+,');
+  await new Keys(eli.page).shortcut('ControlOrMeta+,');
   await button(eli, 'Back up this space').click();
   const linkFile = eli.page.waitForEvent('download', download =>
     download.suggestedFilename().endsWith('.txt'),

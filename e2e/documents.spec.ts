@@ -1,6 +1,7 @@
 /** Many documents in a space: made, named, ordered and edited by two people, together and apart. */
 import type { Browser, Page } from '@playwright/test';
 import type { AppServer } from './server.ts';
+import { Keys } from './keys.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -67,7 +68,8 @@ test('pages are made, named by their first line, renamed, ordered, deleted and r
   await ana.page.goBack();
   await ana.shows('# Menu\nsmoked fish and bread');
 
-  await links(ana.page).filter({ hasText: 'Menu' }).press('F2');
+  await links(ana.page).filter({ hasText: 'Menu' }).focus();
+  await new Keys(ana.page).shortcut('F2');
   await rail(ana.page).getByRole('textbox', { name: 'Name of the document' }).fill('Supper');
   await ana.page.keyboard.press('Enter');
   await expect(links(bo.page)).toHaveText(['Ferry notes of Saturday', 'Supper']);

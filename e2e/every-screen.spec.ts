@@ -4,6 +4,7 @@
  */
 import { boxOf, choose, sound } from './attached.ts';
 import { axeSource, faultsOf } from './axe.ts';
+import { Keys } from './keys.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -39,7 +40,7 @@ for (const { colorScheme, width } of ways) {
       await page.keyboard.press('ControlOrMeta+a');
       await expect(page.getByRole('toolbar', { name: 'Selected text' })).toBeVisible();
       await look('the bar over what is selected');
-      await page.keyboard.press('ControlOrMeta+f');
+      await new Keys(page).shortcut('ControlOrMeta+f');
       await page.getByRole('search').getByRole('button', { name: 'Replace', exact: true }).click();
       await look('find and replace');
       await page.keyboard.press('Escape');

@@ -1,5 +1,6 @@
 /** A script that could not be fetched for a while is fetched again, without a reload. */
 import type { BrowserContext } from '@playwright/test';
+import { Keys } from './keys.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -132,4 +133,22 @@ test('the Lab loads a chunk under another URL, or else asks for a reload', async
   await expect(page).toHaveTitle(/. · Peerloom Lab/);
   await page.goto(`${server.url}/lab#/lesson`);
   await expect(page.getByText('Reload the page to try again.')).toBeVisible();
+});
+
+test('Find needs no request when its key is pressed, so the word is not typed into the page', async ({
+  context,
+  server,
+}) => {
+  const script = context.waitForEvent('requestfinished', request => request.url().includes('/assets/find-'));
+  const ana = await Writer.open(context, server.url, 'Ana');
+  await ana.type('The ferry');
+  await script;
+  await ana.loaded();
+  await outage(context, '*');
+  await new Keys(ana.page).shortcut('ControlOrMeta+f');
+  const field = ana.page.getByRole('search').getByLabel('Find', { exact: true }).first();
+  await expect(field).toBeFocused();
+  await ana.page.keyboard.type('ferry');
+  await expect(field).toHaveValue('ferry');
+  expect(await ana.text()).toBe('The ferry');
 });

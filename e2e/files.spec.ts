@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Download, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
+import { Keys } from './keys.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -129,9 +130,7 @@ test('what is printed is the whole document and nothing of the app', async ({ br
   await page.keyboard.insertText(page1);
   await ana.paste(20_000);
   await ana.append('\n\nthe very end');
-  // Before the keys are loaded, this one is the browser's.
-  await page.evaluate(() => customElements.whenDefined('ws-tools').then(() => undefined));
-  await page.keyboard.press('ControlOrMeta+p');
+  await new Keys(page).shortcut('ControlOrMeta+p');
   const printed = () => page.evaluate(() => (globalThis as unknown as { shown: string[] }).shown[0] ?? '');
   await expect.poll(printed).toContain('the very end');
   expect(await printed()).toContain('Ferry notes');

@@ -1,6 +1,7 @@
 /** The version, and the guide for groups inside the app. */
 import manifest from '../package.json' with { type: 'json' };
 import { axeSource, faultsOf } from './axe.ts';
+import { Keys } from './keys.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
@@ -24,6 +25,6 @@ test('Settings names the version, and it and the help lead to the guide without 
   await expect(guide.getByRole('link')).toHaveText(['Open Peerloom']);
   await guide.evaluate(axeSource);
   expect(await faultsOf(guide, 'The guide')).toEqual([]);
-  await page.keyboard.press('?');
+  await new Keys(page).shortcut('?');
   await expect(page.getByRole('dialog').getByRole('link', link)).toHaveAttribute('href', guide.url());
 });

@@ -284,7 +284,7 @@ test(
     await expect(view).toHaveCount(0);
     await expect(ana.pill.getByRole('button')).toBeFocused();
 
-    await keys.press('ControlOrMeta+,');
+    await keys.shortcut('ControlOrMeta+,');
     await expect(page.getByRole('heading', { name: 'Settings', level: 2 })).toBeVisible();
     const look = page.getByRole('radio', { name: 'Dark' });
     await keys.to(

@@ -14,7 +14,7 @@ export class Keys {
   async press(...keys: readonly string[]): Promise<void> {
     for (const key of keys) await this.page.keyboard.press(key);
   }
-  /** One of those that the sheet lists: they come when the page has come to rest. */
+  /** An app shortcut. They load when the page is idle, and until then the browser handles the keys. */
   async shortcut(keys: string): Promise<void> {
     await this.page.evaluate(() => customElements.whenDefined('ws-tools').then(() => undefined));
     await this.press(keys);

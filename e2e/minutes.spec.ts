@@ -1,5 +1,6 @@
 /** Writing without knowing Markdown, and what two people see when they change the same thing. */
 import type { Locator } from '@playwright/test';
+import { Keys } from './keys.ts';
 import { expect, test } from './test.ts';
 import { Writer, allEqual } from './writer.ts';
 
@@ -121,7 +122,7 @@ test('after a short split, a tick is there once, and both see competing values m
   const versions = [/^1[58]0$/, /^1[58]0$/, /^(Fri|Sun)day$/, /^(Fri|Sun)day$/];
   await expect(bo.page.locator('ws-reading mark')).toHaveText(versions);
   await bo.page.evaluate(() => (globalThis.print = () => undefined));
-  await bo.page.keyboard.press('ControlOrMeta+p');
+  await new Keys(bo.page).shortcut('ControlOrMeta+p');
   await expect(bo.page.locator('.print-sheet mark')).toHaveText(versions);
   await expect(bo.page.locator('.print-sheet')).toContainText('Nobody has picked a version yet.');
   await bo.page.keyboard.press('Escape');

@@ -1,6 +1,7 @@
 /** Pictures of states that people meet, and that a tidy sample does not show. */
 import type { Browser } from '@playwright/test';
 import { atRest } from '../../src/app/testing/at-rest.ts';
+import { Keys } from '../keys.ts';
 import { lengthenWords } from '../longer-words.ts';
 import type { AppServer } from '../server.ts';
 import { expect, test } from '../test.ts';
@@ -116,7 +117,7 @@ for (const name of ['desktop', 'phone'] as const)
     await page.keyboard.press('ControlOrMeta+a');
     await shot(yoko, `selection-${name}`);
     await page.keyboard.press('ArrowLeft');
-    await page.keyboard.press('ControlOrMeta+f');
+    await new Keys(page).shortcut('ControlOrMeta+f');
     await page.getByLabel('Find', { exact: true }).first().pressSequentially('the');
     await shot(yoko, `find-${name}`);
     await page.keyboard.press('Escape');

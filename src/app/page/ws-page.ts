@@ -194,7 +194,8 @@ export class WsPage extends LitElement {
   }
   /** People can write without all this, so a failure is no news to them. */
   async #aid(opening: number): Promise<void> {
-    preload('reading');
+    // Until Find has loaded, the word that follows its shortcut would be typed into the page.
+    preload('reading', 'find');
     const { page, session } = this;
     try {
       const { aid } = await load.writingAids();

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext } from '@playwright/test';
 import { createSignalingServer } from '../signaling-server/server.ts';
-import { askToRemove, button, come, pressAndFollow, takeLink } from './access-screens.ts';
+import type { ReplicaId } from '../src/base/ids.ts';
+import { askToRemove, button, come, person, pressAndFollow, takeLink } from './access-screens.ts';
 import { attach, downloads, sample } from './attached.ts';
 import { Booker } from './booking.ts';
 import { lockStateOf, lockWithout } from './locked.ts';
@@ -534,4 +535,53 @@ test('a tab of a7ae960a and one of today’s take turns in one mailbox', async (
   } finally {
     await released.close();
   }
+});
+
+test('an absent member has their latest name, from a meeting or from the server', async ({
+  browser,
+  context,
+  startServer,
+  folder,
+}) => {
+  const server = await startServer(['--mailboxes', folder]);
+  const ana = await Writer.open(context, server.url, 'Ana');
+  await ana.type('Choir');
+  const bo = await come(browser, await shareWithMailbox(ana), 'B');
+  await bo.append(' on Friday');
+  const author = await bo.replicaId();
+  const names = () =>
+    ana.page.evaluate(author => {
+      const { session } = globalThis.peerloom!;
+      const deviceId = session.replica.deviceOf(author as ReplicaId)!;
+      return {
+        logged: session.named().names.get(deviceId)?.name,
+        met: session.met().get(deviceId)?.profile.name,
+        author: session.writerOf(author as ReplicaId).profile.name,
+      };
+    }, author);
+  await expect.poll(names).toMatchObject({ logged: 'B' });
+
+  // While the name is being edited, only presence carries it.
+  const editing = await bo.page.evaluate(() => {
+    const { session } = globalThis.peerloom!;
+    return window.setInterval(() => session.setProfile({ ...session.profile(), name: 'Bo' }), 100);
+  });
+  await expect.poll(names).toMatchObject({ met: 'Bo' });
+  await bo.switchNetwork(false);
+  await ana.connectedTo(0);
+  await ana.page.reload();
+  await ana.beside('People');
+  await expect(person(ana, 'Bo')).toBeVisible();
+  await expect.poll(names).toEqual({ logged: 'B', met: 'Bo', author: 'Bo' });
+
+  const url = ana.page.url();
+  await ana.page.goto('about:blank');
+  await bo.page.evaluate(timer => clearInterval(timer), editing);
+  await bo.rename('Bodil');
+  await bo.switchNetwork(true);
+  await leave(bo);
+  await ana.page.goto(url);
+  await ana.beside('People');
+  await expect(person(ana, 'Bodil')).toBeVisible();
+  await expect.poll(names).toEqual({ logged: 'Bodil', met: 'Bo', author: 'Bodil' });
 });

@@ -1,4 +1,5 @@
 import type { DeviceId } from '../../base/ids.ts';
+import { latestName } from '../session/devices.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 
 type Session = Pick<SpaceSession, 'deviceId' | 'profile' | 'people' | 'status' | 'met' | 'named'>;
@@ -16,8 +17,7 @@ export function deviceNamer(session: Session): (deviceId: DeviceId) => string | 
     if (deviceId === session.deviceId) return session.profile().name;
     const tab = peers.find(peer => peer.deviceId === deviceId);
     const person = tab && people.find(({ replicaId }) => replicaId === tab.replicaId);
-    const known = session.named().names.get(deviceId) ?? session.met().get(deviceId)?.profile;
-    return (person?.profile ?? known)?.name;
+    return person?.profile.name ?? latestName(session, deviceId);
   };
 }
 

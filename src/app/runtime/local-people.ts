@@ -1,5 +1,5 @@
 /** The names and colours of the people in an open space, including this tab's own. */
-import type { ReplicaId } from '../../base/ids.ts';
+import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import { cleanName, type Profile } from '../../replica/peers/profile.ts';
 import { isOtherDevice, type SyncStatus } from '../../replica/status.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
@@ -7,6 +7,7 @@ import { NamesService } from '../../space/services/names.ts';
 import type { MetDevice, MetStore } from '../../storage/indexeddb/met-store.ts';
 import { clearerColour } from '../people/first-profile.ts';
 import { MetBook } from '../people/met-book.ts';
+import { latestName } from '../session/devices.ts';
 import { isLecturing } from '../session/hall-presence.ts';
 import type { Person } from '../session/space-session.ts';
 
@@ -55,8 +56,7 @@ export class LocalPeople {
   list(): Person[] {
     const { replica, profile: own } = this.#runtime;
     const peers = replica.status().peers.map(({ replicaId, deviceId }) => {
-      const met = deviceId && this.book.met.get(deviceId)?.profile;
-      const profile = this.#profileOf(replicaId) ?? met ?? strangerOf(replicaId);
+      const profile = this.#profileOf(replicaId) ?? this.#storedProfileOf(replicaId, deviceId);
       const presence = replica.presenceOf(replicaId);
       const [away, isProtected] = [presence?.away === true, presence?.protected === true];
       const lectures = isLecturing(replica, replicaId);
@@ -69,9 +69,16 @@ export class LocalPeople {
     const { replica, profile } = this.#runtime;
     const device = replica.deviceOf(replicaId) ?? replica.deviceId;
     if (device === replica.deviceId) return { profile, self: true };
-    const met = this.#profileOf(replicaId) ?? this.book.met.get(device)?.profile;
-    const name = this.names.names.get(device)?.name;
-    return { profile: met ?? { ...strangerOf(replicaId), ...(name !== undefined && { name }) }, self: false };
+    return { profile: this.#profileOf(replicaId) ?? this.#storedProfileOf(replicaId, device), self: false };
+  }
+
+  /** For a peer whose presence this tab has never had. */
+  #storedProfileOf(replicaId: ReplicaId, deviceId: DeviceId | undefined): Profile {
+    const stranger = strangerOf(replicaId);
+    if (deviceId === undefined) return stranger;
+    const name = latestName({ met: () => this.book.met, named: () => this.names }, deviceId);
+    const { colour } = this.book.met.get(deviceId)?.profile ?? stranger;
+    return { name: name ?? stranger.name, colour };
   }
 
   /** What a peer last said about itself, also after it has left. */

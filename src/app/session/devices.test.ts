@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { devicesOf } from './devices.ts';
+import { devicesOf, latestName } from './devices.ts';
 import type { Person } from './space-session.ts';
 import { device, peer, replica } from '../testing/plain-status.ts';
 
@@ -75,4 +75,19 @@ test('devices of one person stand together, ours first, and only the first has t
     [device(2), false, false],
   ]);
   expect(others.map(({ canTakeOut }) => canTakeOut)).toEqual([true, false, false, false]);
+});
+
+test.each([
+  ['the meeting, if the log had only an older one', 'Bo', 999, 'Bo'],
+  ['the log, if that changed after the meeting', 'Bo', 1001, 'Logged'],
+  ['the log, if the meeting gave none', '', 999, 'Logged'],
+  ['the log, if it was never met', undefined, 999, 'Logged'],
+  ['the meeting, if the log has none', 'Bo', undefined, 'Bo'],
+])('an absent device has its name from %s', (_, name, wallMs, expected) => {
+  const met = new Map();
+  const names = new Map();
+  if (name !== undefined) met.set(device(1), { profile: { name, colour: 1 }, metMs: 1000 });
+  if (wallMs !== undefined) names.set(device(1), { name: 'Logged', isAlwaysOn: false, wallMs });
+  const session = { met: () => met, named: () => ({ names, rekeyedMs: new Map() }) };
+  expect(latestName(session, device(1))).toBe(expected);
 });

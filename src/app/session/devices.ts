@@ -105,6 +105,21 @@ function byPerson(devices: readonly DeviceView[], { ours, of }: PersonSession): 
   return [...persons.values()].flat();
 }
 
+/**
+ * The name of a device that is not here: the one in the log, or the one at the last meeting, whichever is
+ * newer. Presence carries a new name before the log does, and the log carries one without a meeting.
+ * The two times come from different clocks. If they mislead, the next meeting corrects the name.
+ */
+export function latestName(
+  session: Pick<SpaceSession, 'met' | 'named'>,
+  deviceId: DeviceId,
+): string | undefined {
+  const met = session.met().get(deviceId);
+  const logged = session.named().names.get(deviceId);
+  if (met === undefined || met.profile.name === '') return logged?.name;
+  return logged !== undefined && logged.wallMs > met.metMs ? logged.name : met.profile.name;
+}
+
 /** None of its tabs is heard. */
 export function isGone({ best }: DeviceView): boolean {
   return best === undefined || best.state === 'gone';

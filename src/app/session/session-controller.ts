@@ -12,7 +12,7 @@ import type { Merge } from './merge-session.ts';
 import type { Person, SpaceSession } from './space-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { announcement, presenceOf, type Presence } from './announcements.ts';
-import { devicesOf, needsLink, type DevicesView } from './devices.ts';
+import { devicesOf, latestName, needsLink, type DevicesView } from './devices.ts';
 import { clockWords, deviceLine, peerLine } from './device-words.ts';
 import { dipMs, isDip } from './dip.ts';
 import { keysFirst } from '../../ui/keys-first.ts';
@@ -173,7 +173,7 @@ export class SessionController {
     // An announcement that someone is here goes when they do.
     const left = was !== undefined && [...was.here.keys()].some(replicaId => !presence.here.has(replicaId));
     const devices = devicesOf(status, people, session.met(), session.group.persons, {
-      nameOf: deviceId => session.named().names.get(deviceId)?.name,
+      nameOf: deviceId => latestName(session, deviceId),
       needsLink: deviceId => needsLink(session, deviceId),
     });
     const missing = session.missing();

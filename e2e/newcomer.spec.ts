@@ -28,7 +28,12 @@ test('a phone is asked for a name, reads no jargon, and reaches its other space 
   await isPlain('People can then open the link');
   await page.keyboard.press('Escape');
   await expect(page.locator('ws-pill')).toContainText('and on the server');
+  const secondTab = await page.context().newPage();
+  await secondTab.goto(page.url());
+  await secondTab.getByRole('textbox', { name: 'Page' }).click();
+  await expect(page.locator('.cm-peer-caret')).toBeAttached();
   await expect(page.getByText('The others don’t know who you are')).toHaveCount(0);
+  await secondTab.close();
 
   await page.goto(club);
   await isPlain('The others don’t know who you are');

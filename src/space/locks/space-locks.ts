@@ -66,6 +66,9 @@ import { KnownTerms } from './terms.ts';
 import type { Jobs } from '../runtime/jobs.ts';
 import { hasGoneOnAlone, splitOf } from './split.ts';
 
+/** A device has no links until its new key is stored, so a full disk is retried without backoff. */
+const storeKeyAgainMs = 2000;
+
 export interface LocksHost {
   readonly driver: ReplicaDriver;
   readonly platform: Platform;
@@ -579,7 +582,8 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     if (this.#isOpen()) driver.leave();
     network.mesh.leave();
     if (replica.isRecovering) driver.step({ type: 'online', online: false });
-    if (change) await this.#host.jobs().retry('storing a new key', () => disk.updateKeyring(change));
+    if (change)
+      await this.#host.jobs().retry('storing a new key', () => disk.updateKeyring(change), storeKeyAgainMs);
     await until(driver, () => replica.status().keeping.type === 'kept');
     if (this.#isOpen()) reopen();
   }

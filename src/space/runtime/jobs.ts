@@ -83,11 +83,12 @@ export class Jobs {
   }
 
   /** Runs `work` until it succeeds. Never settles if it is cancelled first. */
-  async retry<Value>(name: string, work: Work<Value>): Promise<Value> {
+  async retry<Value>(name: string, work: Work<Value>, delayMsMax = backoffMsMax): Promise<Value> {
     for (let failures = 1; ; failures++) {
       const attempt = await this.attempt(name, work);
       if (attempt.ok) return attempt.value;
-      await new Promise<void>(resolve => void this.after(backoffMs(failures), resolve));
+      const delayMs = Math.min(delayMsMax, backoffMs(failures));
+      await new Promise<void>(resolve => void this.after(delayMs, resolve));
     }
   }
 

@@ -126,6 +126,30 @@ test('[AGREE32] a restored device goes on from the record in a higher epoch, who
   });
 });
 
+test('[LOCK21] a conflict is still known after the later epoch has recorded its refusal', async () => {
+  const { world, ana, bo, anas } = await two();
+  bo.kill();
+  const fresh = await world.add();
+  world.split(ana);
+  fresh.run(group => expect(group.restore([], 1)).toBeUndefined());
+  world.until(() => fresh.group.view().decides);
+  const restored = copyOf(fresh);
+  book(ana, 'theirs', 'friday');
+  anas.record.write(0);
+  sync(anas, restored);
+  for (const wish of ['ours', 'theirs', 'never-confirmed']) book(fresh, wish, 'friday');
+  restored.record.write(0);
+  sync(anas, restored);
+  for (const { record } of [restored, anas])
+    expect(record.conflicts()).toContainEqual({
+      wish: 'theirs',
+      resource: 'friday',
+      place: 1,
+      owner: 'ours',
+    });
+  expect(restored.record.conflicts()).toHaveLength(1);
+});
+
 test('[AGREE32] a member that has the group’s state, or reaches its leader, does not restore', async () => {
   const { ana, bo } = await two();
   for (const tab of [ana, bo])

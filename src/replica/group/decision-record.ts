@@ -70,7 +70,10 @@ export class DecisionRecord {
   readonly #stale = new Set<string>();
   readonly #entries = new Map<string, Entry>();
   readonly #byResource = new Map<string, Map<string, Entry>>();
-  /** By wish: a confirmation that a concurrent entry outranks. */
+  /**
+   * By wish: a confirmation that a concurrent entry outranks, or that `taken` has overwritten. An overwritten
+   * one is in memory only, so that its conflict can still be written into the sheet (LOCK21).
+   */
   readonly #outranked = new Map<string, Entry>();
   /** The siblings of the deciders' register, the latest last. */
   #allDeciders: readonly Deciders[] = [];
@@ -330,11 +333,14 @@ export class DecisionRecord {
     }
     if (this.#stale.size === 0) return;
     for (const wish of this.#stale) {
-      this.#byResource.get(this.#entries.get(wish)?.resource ?? '')?.delete(wish);
+      const previous = this.#entries.get(wish);
+      this.#byResource.get(previous?.resource ?? '')?.delete(wish);
       this.#entries.delete(wish);
       const siblings = document.root.mvRegister(wish).values();
       const ranked = siblings.flatMap(value => decodeEntry(wish, value) ?? []).sort(this.#compare);
-      const [entry, outranked] = [ranked.pop(), ranked.findLast(({ state }) => state.type === 'confirmed')];
+      const entry = ranked.pop();
+      const overwritten = entry?.state.type === 'taken' ? [this.#outranked.get(wish), previous] : [];
+      const outranked = [...overwritten, ...ranked].findLast(one => one?.state.type === 'confirmed');
       if (outranked === undefined) this.#outranked.delete(wish);
       else this.#outranked.set(wish, outranked);
       if (entry === undefined) continue;

@@ -1,100 +1,8 @@
-/** Real desks, sheets and group members. The sheets sync only when a test says so, so the group is always ahead. */
 import { expect, test } from 'vitest';
-import type { DocumentId } from '../base/ids.ts';
 import { SeededRandom } from '../base/random.ts';
-import type { Document } from '../crdt/document/document.ts';
-import { documentOf, syncAll } from '../crdt/document/shared.testing.ts';
-import { Groups, type Tab } from '../replica/group/groups.testing.ts';
-import { datedTitle, encodeSpan, type Dated } from '../ui/time-span.ts';
-import { addWish, readBookings, sheetTree, withdrawWish } from './booking-sheet.ts';
-import { slotEdits } from './dated-slots.ts';
-import { WishDesk } from './wish-desk.ts';
-
-const sheetId = 'e'.repeat(32) as DocumentId;
-const at = (hour: number): Dated => ({
-  startMs: hour * 3.6e6,
-  endMs: (hour + 1) * 3.6e6,
-  zone: 'UTC',
-  isAllDay: false,
-  label: 'Court',
-});
-
-class Member {
-  readonly tab: Tab;
-  readonly document: Document;
-  readonly desk: WishDesk;
-  #wishes = 0;
-
-  constructor(tab: Tab) {
-    const { world, deviceId } = tab;
-    this.tab = tab;
-    this.document = documentOf(`a${String(tab.index)}`);
-    const values = {
-      document: this.document,
-      transact: this.edit,
-      subscribe: (notify: () => void) => this.document.subscribe(notify),
-    };
-    this.desk = new WishDesk(
-      {
-        list: () => [{ documentId: sheetId, isShown: true }],
-        subscribe: () => () => undefined,
-        valuesOf: () => values,
-      },
-      { deviceId, group: tab.group, holdMs: 10_000, isHere: () => true },
-      () => tab.client,
-      { nowMs: () => world.nowMs, after: (ms, run) => world.at(ms, run) },
-    );
-  }
-  readonly edit = (edits: (document: Document) => void): void =>
-    void this.document.transact(() => edits(this.document));
-  get sheet() {
-    return readBookings(this.document, sheetId, this.tab.client);
-  }
-  slot(hour: number) {
-    return this.sheet.bookables.find(({ when }) => when?.startMs === at(hour).startMs)!;
-  }
-  add(hour: number, places = 1, isPooled = false): void {
-    slotEdits([at(hour)], places, isPooled).forEach(this.edit);
-  }
-  move(from: number, to: number): void {
-    const { id, duplicates = [] } = this.slot(from);
-    for (const node of [id, ...duplicates]) {
-      this.document.tree(sheetTree).set(node, 'title', datedTitle(at(to)));
-      this.document.tree(sheetTree).set(node, 'when', encodeSpan(at(to)));
-    }
-  }
-  book(hour: number): string {
-    const [bookable, { deviceId }] = [this.slot(hour), this.tab];
-    const random = `${deviceId}.${String(++this.#wishes).padStart(16, '0')}`;
-    const place = bookable.kind === 'slot' ? 1 : 0;
-    this.edit(document =>
-      addWish(document, { deviceId, who: 'Someone', colour: 1, bookable, place, random }),
-    );
-    return random;
-  }
-}
-
-async function club() {
-  const world = new Groups();
-  for (const isFounder of [true, false, false]) await world.add({ isFounder });
-  world.until(() => world.tabs.every(tab => tab.group.view().decides));
-  const all = world.tabs.map(tab => new Member(tab));
-  const [ana, bo, cleo] = all as [Member, Member, Member];
-  const pass = (forMs = 8000): void => {
-    for (let ms = 0; ms < forMs; ms += 100) {
-      world.pass(100);
-      for (const { desk } of all) desk.look();
-    }
-  };
-  const sync = () => syncAll(...all.map(({ document }) => document));
-  const meet = (): void => {
-    sync();
-    pass();
-    sync();
-  };
-  const outcomes = (...names: string[]) => names.map(name => ana.tab.client.wish(name)?.type ?? 'undecided');
-  return { all, ana, bo, cleo, pass, sync, meet, outcomes };
-}
+import { syncAll } from '../crdt/document/shared.testing.ts';
+import { readBookings, sheetTree, withdrawWish } from './booking-sheet.ts';
+import { club, sheetId } from './club.testing.ts';
 
 test.each([false, true])(
   'an hour that two people add and book is confirmed once, before the sheets sync (pooled: %s)',
@@ -242,7 +150,8 @@ test.each([6, 40])(
     ana.document.tree(sheetTree).set(ana.slot(9).id, 'places', 3);
     meet();
     names.push(...all.map(member => member.book(9)));
-    pass();
+    // Until the sheets sync, the others' bookings look like tickets in hand, and are waited for.
+    pass(30_000);
     expect(outcomes(...names).sort()).toEqual(['confirmed', 'confirmed', 'confirmed', 'taken']);
   },
 );

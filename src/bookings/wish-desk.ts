@@ -22,6 +22,7 @@ import { answerIn, readAnswer, writeAnswer, type Answer } from './answers.ts';
 import { confirmWish, earlier, readBookables, readWishes, withdrawWish, type Wish } from './booking-sheet.ts';
 import { noteConflicts, unnoted } from './conflicts.ts';
 import { PlacesAlike } from './places-alike.ts';
+import { ReturningPlaces } from './returning-places.ts';
 import { jointBookings, nextStep } from './together.ts';
 import { moveUp } from './waiting-list.ts';
 import type { GroupView } from '../replica/group/view.ts';
@@ -94,6 +95,7 @@ export class WishDesk {
   readonly #timers: Timers;
   readonly #following = new Map<DocumentId, Sheet>();
   readonly #alike = new PlacesAlike();
+  readonly #returning: ReturningPlaces;
   /** When what others want was first seen here. */
   readonly #seenMs = new Map<string, number>();
   #epoch = '';
@@ -107,6 +109,11 @@ export class WishDesk {
     this.#asker = asker;
     this.#client = client;
     this.#timers = timers;
+    this.#returning = new ReturningPlaces(
+      device => device === asker.deviceId || asker.isHere(device),
+      () => timers.nowMs(),
+      ms => timers.after(ms, () => this.look()),
+    );
     this.#unsubscribe = sheets.subscribe(() => this.look(sheetsSoonMs));
     this.look();
   }
@@ -200,10 +207,6 @@ export class WishDesk {
       }),
     );
     if (isLed) sheet.claims.settle(client, nowMs, this.#asker.wallMs?.() ?? 0, inherited);
-    /** A guest cannot ask for itself. It waits only for tickets in hand, which are about to come back. */
-    const isPrompt = ({ deviceId, resource }: Wish): boolean =>
-      isGuestId(deviceId) &&
-      [...client.owners(resource).values()].every(name => document.map('wishes').has(name));
     const isOpen = (stored: Wish): boolean => {
       const [had, state] = [placeBefore(stored), client.wish(stored.name)];
       const wish = had === undefined && state === undefined ? sheet.claims.route(stored) : stored;
@@ -223,14 +226,14 @@ export class WishDesk {
       const wanted = `${resource} ${String(place)}`;
       const isFirst = !isWished || had !== undefined || !(before.has(wanted) || inherited.has(resource));
       if (isWished) before.add(wanted);
-      const waits = isOthers && had === undefined && !isPrompt(wish) && this.#isLeftToThem(wish, nowMs);
-      if (isLed && isFirst && !waits && busyMs <= nowMs)
-        this.#ask(
-          client,
-          sheet.values,
-          { ...wish, place: had ?? place },
-          Math.max(had ?? 0, placesOf(resource)),
-        );
+      // A guest cannot ask for itself.
+      const mayAskItself = isOthers && had === undefined && !isGuestId(wish.deviceId);
+      if (mayAskItself && this.#isLeftToThem(wish, nowMs)) return true;
+      if (!isLed || !isFirst || busyMs > nowMs) return true;
+      const places = Math.max(had ?? 0, placesOf(resource));
+      const wantsAny = isWished && (had ?? place) === 0;
+      if (wantsAny && this.#returning.isAwaited(client, document, resource, places)) return true;
+      this.#ask(client, sheet.values, { ...wish, place: had ?? place }, places);
       return true;
     };
     sheet.wishes = wishes.filter(isOpen);

@@ -315,6 +315,10 @@ export class GroupClient {
   inHand(resource: string): number {
     return this.#within(group => group.machine && group.inHand?.count(group.machine, resource)) ?? 0;
   }
+  /** Whether so few of its `places` are free that devices hand theirs back. */
+  areFewLeft(resource: string, places: number): boolean {
+    return this.#within(group => group.areFewLeft(resource, places)) ?? false;
+  }
   /**
    * The name of a wish that has its place already, for the next who wishes; undefined: ask the
    * group, as for any other.

@@ -16,7 +16,7 @@ import { thereMinutesOf } from './attendance.ts';
 import type { Charter } from './charter.ts';
 import type { GroupConfig, GroupHost } from './config.ts';
 import { Leadership } from './leadership.ts';
-import type { PlacesInHand } from './places-in-hand.ts';
+import { areFewLeft, type PlacesInHand } from './places-in-hand.ts';
 import type { GroupView, LaterEpoch, RecoveryRefusal } from './view.ts';
 import { rankOf } from './writers.ts';
 import { Epochs } from './epochs.ts';
@@ -109,6 +109,11 @@ export class Group {
       this.#local.notify({ type: 'given', take: number, wish });
     if (places === undefined || machine === undefined) done(undefined);
     else places.take(machine, resource, done);
+  }
+
+  /** Whether devices are handing back their places of this resource (AGREE21). */
+  areFewLeft(resource: string, places: number): boolean {
+    return this.#local.driver !== undefined && areFewLeft(this.#local.driver, resource, places);
   }
 
   /** Stops the member before another one replaces it. */

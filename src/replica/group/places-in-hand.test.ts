@@ -3,8 +3,10 @@
  * lost.
  */
 import { expect, test } from 'vitest';
+import { equalBytes } from '../../base/bytes.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { Groups, type Tab } from './groups.testing.ts';
+import { Groups, stepMs, type Tab } from './groups.testing.ts';
+import { inHandKeyOf } from './rows.ts';
 
 const raffle = 'raffle';
 async function sellers(devices: number, places: number) {
@@ -52,6 +54,26 @@ test('[AGREE21] when few are left all hand back, and nobody books ahead again', 
   for (let n = 49; n < 60; n++) book(n);
   world.until(() => ana.client.wish('w59') !== undefined);
   expect(ana.client.wish('w59')?.type).toBe('confirmed');
+});
+
+test('[AGREE21] names that were drawn while many places were free do not take the last ones', async () => {
+  const { world, tabs, offer } = await sellers(2, 40);
+  const [ana, bo] = tabs as [Tab, Tab];
+  const hasDrawn = async () =>
+    (await bo.store.load()).agreement.some(({ key }) => equalBytes(key, inHandKeyOf(0)));
+  while (!(await hasDrawn())) world.pass(stepMs);
+  bo.kill();
+  for (let n = 0; n < 35; n++)
+    ana.client.book(`w${n}`, { resource: raffle, places: 40, place: 0 }, () => undefined);
+  world.until(() => ana.client.owners(raffle).size === 38);
+  await bo.open();
+  world.until(() => bo.client.wish('w34') !== undefined);
+  offer();
+  for (let ms = 0; ms < 10_000; ms += stepMs) {
+    world.pass(stepMs);
+    expect(ana.client.owners(raffle).size).toBe(38);
+  }
+  expect(bo.group.view().decides).toBe(true);
 });
 
 test('[AGREE21] a disk that refuses gives nothing out; what was taken as a page died is handed back', async () => {

@@ -46,6 +46,20 @@ interface Held {
   readonly stage: Stage;
 }
 
+/** The devices that may have places in hand. Most of them are away. */
+const devicesIn = (driver: Driver): number =>
+  Math.max(membersOf(driver.configuration).size, devicesOf(driver.machine));
+
+/** Whether so few places are free that every device hands its own back. */
+export const areFewLeft = (driver: Driver, resource: string, places: number): boolean =>
+  places - driver.machine.owners(resource).size < devicesIn(driver);
+
+/** How many places a device should have in hand. What all hand back together never makes this positive again. */
+function wantedInHand(driver: Driver, resource: string, places: number): number {
+  const free = places - driver.machine.owners(resource).size;
+  return Math.min(inHandMax, Math.floor((free * share) / devicesIn(driver)));
+}
+
 export class PlacesInHand {
   readonly #host: Pick<GroupHost, 'deviceId' | 'newToken' | 'emit'>;
   readonly #random: Random;
@@ -127,14 +141,11 @@ export class PlacesInHand {
   /** While somebody leads: books ahead, and hands back. */
   pass(nowMs: number, driver: Driver): readonly DriverEffect[] {
     const { leaderId, configuration, id } = driver.status();
-    const members = membersOf(configuration);
-    if (leaderId === 0 || !members.has(id)) return [];
+    if (leaderId === 0 || !membersOf(configuration).has(id)) return [];
     const { machine } = driver;
     if (nowMs >= this.#planAtMs) {
       this.#planAtMs = nowMs + planEveryMs;
-      // Most of them are away.
-      const devices = Math.max(members.size, devicesOf(machine));
-      for (const [resource, places] of this.#alike) this.#plan(machine, resource, places, devices);
+      for (const [resource, places] of this.#alike) this.#plan(driver, resource, places);
     }
     const effects: DriverEffect[] = [];
     const ask = (command: Command): void => void effects.push(...driver.request(command).effects);
@@ -155,12 +166,15 @@ export class PlacesInHand {
       if (stage === 'returned') {
         this.#askedMs.set(wish, nowMs);
         // One that was never booked is booked first: a wish that is cancelled can never come to
-        // have a place.
-        if (type === undefined) ask({ type: 'book', wish, resource, place: 0 });
+        // have a place. It asks for an owned place, so that it keeps nobody from the last free one.
+        const [place = 0] = machine.owners(resource).keys();
+        if (type === undefined) ask({ type: 'book', wish, resource, place });
         ask({ type: 'cancel', wish });
       } else if (stage === 'drawn' && type === undefined) {
         this.#askedMs.set(wish, nowMs);
         const places = this.#alike.get(resource) ?? 0;
+        // Places may have run short since the name was drawn, and the last ones are for people's requests.
+        if (wantedInHand(driver, resource, places) <= 0) continue;
         if (machine.places(resource) < places) ask({ type: 'offer', resource, places });
         ask({ type: 'book', wish, resource, place: 0 });
       }
@@ -168,17 +182,15 @@ export class PlacesInHand {
     if (isOver) this.#write();
     return effects;
   }
-  #plan(machine: Machine, resource: string, places: number, devices: number): void {
-    const free = places - machine.owners(resource).size;
+  #plan(driver: Driver, resource: string, places: number): void {
     const ahead = [...this.#held].filter(([, held]) => held.resource === resource && held.stage === 'drawn');
-    // What all hand back together is less than what makes anybody book ahead again.
-    if (free < devices) {
+    if (areFewLeft(driver, resource, places)) {
       for (const [wish, held] of ahead) this.#held.set(wish, { ...held, stage: 'returned' });
       if (ahead.length > 0) this.#write();
       return;
     }
-    const wanted = Math.min(inHandMax, Math.floor((free * share) / devices));
-    if (ahead.length >= wanted || this.#held.size >= heldMax || !machine.hasRoom(resource)) return;
+    const wanted = wantedInHand(driver, resource, places);
+    if (ahead.length >= wanted || this.#held.size >= heldMax || !driver.machine.hasRoom(resource)) return;
     const drawn: string[] = [];
     for (let n = ahead.length; n < wanted; n++) {
       const wish = `${this.#host.deviceId}.${this.#digits()}`;

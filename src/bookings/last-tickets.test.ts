@@ -1,0 +1,64 @@
+/** Nobody is told that the tickets are gone while a device that is online is about to hand some back. */
+import { expect, test } from 'vitest';
+import { withdrawWish } from './booking-sheet.ts';
+import { club } from './club.testing.ts';
+
+const hour = 9;
+const times = <T>(length: number, make: (n: number) => T): T[] => Array.from({ length }, (_, n) => make(n));
+
+/** Of 24 tickets, each of the three devices has at least one in hand. */
+async function concert() {
+  const all = await club();
+  all.ana.add(hour, 24);
+  all.sync();
+  all.pass(3000);
+  for (const member of all.all)
+    expect(member.tab.client.inHand(member.slot(hour).resource)).toBeGreaterThan(0);
+  return all;
+}
+
+test.each([1, 2, 3])(
+  '[AGREE21] %i of three devices request every ticket at once, and get all',
+  async buyers => {
+    const { all, pass, sync, outcomes } = await concert();
+    const names = times(24, n => all[n % buyers]!.book(hour));
+    sync();
+    pass(10_000);
+    names.push(all[0]!.book(hour));
+    pass(1000);
+    expect(outcomes(...names)).toEqual([...times(24, () => 'confirmed'), 'taken']);
+  },
+);
+
+test('[AGREE21] the last tickets do not wait for a device that is away', async () => {
+  const { ana, cleo, pass, outcomes } = await concert();
+  const left = 24 - cleo.tab.client.inHand(cleo.slot(hour).resource);
+  cleo.tab.kill();
+  const names = times(left + 1, () => ana.book(hour));
+  pass(10_000);
+  expect(outcomes(...names)).toEqual([...times(left, () => 'confirmed'), 'taken']);
+});
+
+test('[AGREE21] a device that is online and hands nothing back delays a request only for a while', async () => {
+  const { ana, cleo, pass, outcomes } = await concert();
+  const left = 24 - cleo.tab.client.inHand(cleo.slot(hour).resource);
+  cleo.tab.run(group => group.inHand!.forget());
+  const names = times(left + 1, () => ana.book(hour));
+  pass(20_000);
+  expect(outcomes(...names)).toEqual([...times(left, () => 'confirmed'), 'taken']);
+});
+
+test('[AGREE21] a request gets the ticket that somebody gave up before going away', async () => {
+  const { ana, cleo, pass, sync, outcomes } = await club();
+  cleo.add(hour, 2);
+  const [first, second] = times(2, () => cleo.book(hour)) as [string, string];
+  pass();
+  expect(outcomes(first, second)).toEqual(['confirmed', 'confirmed']);
+  cleo.desk.close();
+  cleo.tab.kill();
+  cleo.edit(document => withdrawWish(document, first));
+  sync();
+  const name = ana.book(hour);
+  pass();
+  expect(outcomes(first, name)).toEqual(['cancelled', 'confirmed']);
+});

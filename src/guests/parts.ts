@@ -37,9 +37,15 @@ export async function store(host: Host, put: Put): Promise<void> {
   if (reply.type !== 'stored') throw new HostFailure(reply);
 }
 
+/** Anybody with the link can replace a part without pause. */
+const downloadsMax = 4;
+
 /**
- * Lists a mailbox, oldest first, with the bytes of the wanted parts as far as one reply holds them. Anybody with the
- * link can add parts, so nothing else is downloaded. It postpones the mailbox's expiry.
+ * Lists a mailbox, oldest first, with the bytes of the wanted parts. Anybody with the link can add parts, so nothing
+ * else is downloaded. It postpones the mailbox's expiry.
+ *
+ * A reply can list a part without its bytes: it is full, or the part is newer than the last listing. Then we ask
+ * again, because an answer that misses an intake loses its place in line (GUEST15).
  */
 export async function fetchParts(
   host: Host,
@@ -51,11 +57,14 @@ export async function fetchParts(
     if (reply.type !== 'parts') throw new HostFailure(reply);
     return reply.parts;
   };
-  const listed = await fetch(false, []);
-  if (!listed.some(isWanted)) return listed;
-  const parts = await fetch(
-    true,
-    listed.flatMap(part => (isWanted(part) ? [] : part.id)),
-  );
-  return parts.map(part => (isWanted(part) ? part : { ...part, bytes: undefined }));
+  const downloaded = new Map<string, Uint8Array>();
+  const isMissing = (part: Part): boolean => isWanted(part) && !downloaded.has(part.id);
+  let parts = await fetch(false, []);
+  for (let downloads = 0; downloads < downloadsMax && parts.some(isMissing); downloads++) {
+    const known = parts.flatMap(part => (isMissing(part) ? [] : part.id));
+    parts = await fetch(true, known);
+    for (const part of parts)
+      if (part.bytes !== undefined && isWanted(part)) downloaded.set(part.id, part.bytes);
+  }
+  return parts.map(part => ({ ...part, bytes: downloaded.get(part.id) }));
 }

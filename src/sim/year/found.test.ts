@@ -34,6 +34,7 @@ test.each([
 test.each([
   ['[AGREE28] a person takes over when the device that has removed the decider is lost too', 33_341],
   ['[START3] a newcomer goes on without the founder, although nobody has all of its history', 35_440],
+  ['[LOCK21] a third epoch takes over two confirmations of one seat at once', 3_569_265_642],
 ])('%s', { tags: 'rest' }, async (_, seed) => {
   expect((await runYear(planYear(String(seed)))).violation).toBeUndefined();
 });
@@ -42,6 +43,7 @@ test.each([
   ['[GUEST6] a poll is reopened, answered, closed and deleted', 40_303],
   ['[GUEST16] a requested slot is deleted, renamed and restored', 40_317],
   ['[GUEST16] a request arrives while a new title is being published', 40_527],
+  ['[GUEST15] a guest changes an answer while the inbox is being fetched', 2_048_170_758],
 ])('%s', { tags: 'rest' }, async (_, seed) => {
   expect((await runFamilies(planFamilies(String(seed)))).violation).toBeUndefined();
 });

@@ -91,6 +91,8 @@ export const plants = [
       'src/sync/spot.ts',
     ],
     ["if (isKnown && body.firstCounter !== counter) return 'counter-jump';", '', 'src/sync/spot.ts'],
+    // The skipped batch is refused when it comes. Taken for a fork, it would crash the run before any verdict.
+    ["return { type: 'split', branch, at: sequence };", "return 'broken-chain';", 'src/sync/spot.ts'],
   ),
   plant(
     'applied-twice',

@@ -158,9 +158,9 @@ test('three guests answer on phones while the organiser is away, two of them for
   const ravi = await phone(browser, link, 'fr-FR');
   await ask(pia, 'Philippa', 'Grill');
   await ask(quin, 'Quentin', 'Grill');
+  await expect(main(quin)).toContainText('Antworten anderer: 1');
   await ask(ravi, markup, 'Cakes');
   await expect(main(pia)).toContainText(/Updated [^]* waits for an organiser/);
-  await expect(main(quin)).toContainText('Antworten anderer: 1');
   await look(ravi, 'guest-sent');
 
   const back = new Booker(await Writer.open(laptop, server.url), ana.name);

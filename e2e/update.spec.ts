@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Page } from '@playwright/test';
+import type { BrowserContext, Page } from '@playwright/test';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
@@ -54,6 +54,22 @@ const look = (page: Page) =>
   page.evaluate(async () => {
     await (await navigator.serviceWorker.ready).update();
   });
+
+/** Ana has typed “Kept.” in the installed app, and her browser has found a newer one. */
+async function outdatedTab(
+  context: BrowserContext,
+  url: string,
+  publish: () => Promise<void>,
+): Promise<Writer> {
+  const ana = await Writer.open(context, url, 'Ana');
+  await ana.type('Kept.');
+  await ana.installed();
+  await ana.page.reload();
+  await ana.ready();
+  await publish();
+  await look(ana.page);
+  return ana;
+}
 
 const buildOf = (page: Page) => page.locator('meta[name="build"]').count();
 
@@ -147,13 +163,7 @@ test(
   { tag: '@slow' },
   async ({ context }) => {
     await withApp(async (url, publish) => {
-      const ana = await Writer.open(context, url, 'Ana');
-      await ana.type('Kept.');
-      await ana.installed();
-      await ana.page.reload();
-      await ana.ready();
-      await publish();
-      await look(ana.page);
+      const ana = await outdatedTab(context, url, publish);
       const offered = ana.page.getByText('A new version is ready.');
       await expect(offered).toBeVisible();
       // Chromium then leaves the new worker waiting; a click that waited for its button to be still
@@ -188,13 +198,7 @@ test(
       });
     });
     await withApp(async (url, publish) => {
-      const ana = await Writer.open(context, url, 'Ana');
-      await ana.type('Kept.');
-      await ana.installed();
-      await ana.page.reload();
-      await ana.ready();
-      await publish();
-      await look(ana.page);
+      const ana = await outdatedTab(context, url, publish);
       let reloads = 0;
       ana.page.on('domcontentloaded', () => (reloads += 1));
       await ana.page.getByRole('button', { name: 'Reload' }).click();

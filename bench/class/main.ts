@@ -70,6 +70,28 @@ function measureAlone(): (Target | undefined)[] {
   ];
 }
 
+/** The workload of `bench -- mesh`: in a quiet room, twenty members press their first key in turn. */
+function measureFirstKeys(library: string, network: typeof PeerNetwork | undefined) {
+  const row = { subject: '30 present, first keys in turn', library, unit: 'ms' } as const;
+  for (let seed = 1; seed <= wholeOption('runs', values.runs); seed++) {
+    const classroom = new Classroom({ present: 30, typing: 0, seed, peerNetworkOf: () => network });
+    const typeInTurn = (from: number, to: number): void => {
+      for (let by = from; by < to; by++) {
+        classroom.type(by);
+        classroom.scene.run(1000);
+      }
+    };
+    // These let a shared tree form.
+    typeInTurn(20, 23);
+    classroom.delaysMs.length = 0;
+    typeInTurn(0, 20);
+    classroom.finish();
+    samples.add({ ...row, measure: 'key seen, median' }, classroom.delayMs(0.5));
+    samples.add({ ...row, measure: p95 }, classroom.delayMs(0.95));
+  }
+  return samples.row(row.subject, p95, library);
+}
+
 /** Some members run the sync and membership of another checkout. */
 async function measureBeside(checkout: string): Promise<(Target | undefined)[]> {
   const url = pathToFileURL(resolve(checkout, 'src/replica/peers/peer-network.ts'));
@@ -82,12 +104,15 @@ async function measureBeside(checkout: string): Promise<(Target | undefined)[]> 
       peerNetworkOf: node => ((7 * node + 3) % 10 < tenths ? other.PeerNetwork : undefined),
     });
   const alone = withTenths(10);
-  return [9, 5, 1].flatMap(tenths => {
+  const mixedRooms = [9, 5, 1].flatMap(tenths => {
     const mixed = withTenths(tenths);
     return [p95, 'converged'].map(name =>
       targetOf(`${name}, ${3 * tenths} ÷ 30 of the other version`, mixed(name), alone(name), 1),
     );
   });
+  const ours = measureFirstKeys('peerloom', undefined);
+  const theirs = measureFirstKeys('the other version', other.PeerNetwork);
+  return [...mixedRooms, targetOf(`first ${p95}, ÷ the other version`, ours, theirs, 1)];
 }
 
 try {

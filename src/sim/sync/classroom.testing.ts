@@ -58,6 +58,18 @@ export class Classroom {
     return sorted[Math.floor(share * sorted.length)] ?? Number.NaN;
   }
 
+  /** Presses one key behind the letter `previous`, and returns its letter. */
+  type(by: number, previous?: string): string {
+    const { scene } = this;
+    assert(firstLetter + this.#keys.size < lettersEnd, 'there is a letter for each key');
+    const letter = String.fromCharCode(firstLetter + this.#keys.size);
+    const at = previous === undefined ? 0 : scene.textOf(by).indexOf(previous) + 1;
+    this.#keys.set(letter, { by, atMs: scene.world.nowMs });
+    scene.type(by, letter, at);
+    scene.peer(by).process.select(scene.document(), at + 1, at + 1);
+    return letter;
+  }
+
   /** Every five seconds another tenth of the class is gone for three, every other one without a goodbye. */
   runWithChurn(forMs: number): void {
     const { scene } = this;
@@ -115,13 +127,7 @@ export class Classroom {
         this.#typeLater(by, previous);
         return;
       }
-      assert(firstLetter + this.#keys.size < lettersEnd, 'there is a letter for each key');
-      const letter = String.fromCharCode(firstLetter + this.#keys.size);
-      const at = previous === undefined ? 0 : scene.textOf(by).indexOf(previous) + 1;
-      this.#keys.set(letter, { by, atMs: world.nowMs });
-      scene.type(by, letter, at);
-      scene.peer(by).process.select(scene.document(), at + 1, at + 1);
-      this.#typeLater(by, letter);
+      this.#typeLater(by, this.type(by, previous));
     });
   }
 }

@@ -80,8 +80,16 @@ test('with no tab open, a guest’s request and a mention notify the organiser, 
     await press(pia, 'Book: Grill');
     const route = await notified(1, 'A booking request is waiting in Club');
     await bo.writer.connectedTo(0);
+    // On a slow line, people write before the code that notifies has loaded.
     await bo.go('Club');
+    await bo.writer.kept();
+    let loadRinging = (): void => undefined;
+    const written = new Promise<void>(resolve => (loadRinging = resolve));
+    await bo.page.route('**/ringing-*.js', route => written.then(() => route.continue()));
+    await bo.page.reload();
     await bo.writer.append('\nWe need @Ana today');
+    await bo.writer.kept();
+    loadRinging();
     await notified(2, 'You were mentioned in Club');
     expect(service.received.map(({ body }) => String(body)).join()).not.toContain('Club');
     await expect(pia.getByRole('main')).not.toContainText('Confirmed.');

@@ -275,10 +275,10 @@ test('a comment is counted until it is read, a mention notifies, and a first cop
     Object.assign(globalThis, { Notification: Recorded, shown });
     document.hasFocus = () => false;
   });
-  // On a slow line the comment arrives before the code that finds it.
+  // On a slow line the comment arrives before the panels, and the code that finds it.
   let loadNews = (): void => undefined;
   const commented = new Promise<void>(resolve => (loadNews = resolve));
-  await context.route('**/ws-news-*.js', route => commented.then(() => route.continue()));
+  await context.route('**/{beside,ws-news}-*.js', route => commented.then(() => route.continue()));
   const bo = await Writer.open(context, await ana.shareLink(), 'Bo');
   await bo.shows('# Plan');
   expect(await bo.page.locator('.cm-fresh').count()).toBe(0);

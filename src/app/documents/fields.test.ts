@@ -1,5 +1,5 @@
 /** Walks the declared fields. A new one fails here until it has a sample that shows everywhere. */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import { addBookable, addWish, readBookings } from '../../bookings/booking-sheet.ts';
 import { joinWaitingList } from '../../bookings/waiting-list.ts';
@@ -48,10 +48,7 @@ type Kind = keyof typeof adders;
 
 function club(kind: Kind) {
   const { ana, bo, meet } = twoDevices();
-  // The replicas' clocks are virtual.
-  const now = vi.spyOn(Date, 'now').mockReturnValue(0);
   const news = new News(bo);
-  now.mockRestore();
   bo.setProfile({ name: 'Boris', colour: 1 });
   let node!: OpId;
   ana.catalogue.transact(catalogue => addDocument(catalogue, id, kind, 'Club'));

@@ -4,7 +4,6 @@ import { whenIdle } from '../../space/tab/when-idle.ts';
 import { Following } from '../../ui/following.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { News } from './news.ts';
-import { openingOf } from './opening.ts';
 
 export class NewsController {
   /** Undefined until it is loaded, and in a session without a log. */
@@ -14,9 +13,8 @@ export class NewsController {
   constructor(host: ReactiveControllerHost) {
     const loaded = new Following<News>(host, news => news.subscribe(() => host.requestUpdate()));
     this.#session = new Following(host, session => {
-      const opening = openingOf(session);
       const load = async (): Promise<void> => {
-        this.news = (await import('./ws-news.ts')).newsOf(session, opening);
+        this.news = (await import('./ws-news.ts')).newsOf(session);
         loaded.follow(this.news);
         host.requestUpdate();
       };

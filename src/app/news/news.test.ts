@@ -1,4 +1,4 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { addBookable, addWish, readBookings } from '../../bookings/booking-sheet.ts';
 import { handleOf, mentionsOf } from '../../ui/mentions.ts';
@@ -21,14 +21,11 @@ const [boardId, pageId, pollId, sheetId] = ['a', 'b', 'd', 'e'].map(digit => dig
 ];
 const thread = '7'.repeat(32);
 
-afterEach(() => void vi.restoreAllMocks());
-
 /** Bo's news. The replicas' clocks are virtual, so `cameMs` says whether what Ana writes is before or after he came. */
 function club(cameMs = 0) {
   const { ana, bo, meet } = twoDevices();
-  vi.spyOn(Date, 'now').mockReturnValue(cameMs);
+  Object.assign(bo.opening, { wallMs: cameMs });
   const news = new News(bo);
-  vi.restoreAllMocks();
   ana.catalogue.transact(catalogue => {
     addDocument(catalogue, boardId, 'board', 'Jobs');
     addDocument(catalogue, pageId, 'page', 'Plan');

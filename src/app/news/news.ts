@@ -12,7 +12,6 @@ import { readCatalogue, type CatalogueEntry } from '../../workspace/model/catalo
 import { noteIdPrefix } from '../../workspace/model/note-ids.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { Finder, type NewsEntry } from './findings.ts';
-import { openingOf, type Opening } from './opening.ts';
 import { closeEntry } from '../../workspace/model/review.ts';
 import { readGuestLinks } from '../../guests/members/links.ts';
 
@@ -35,8 +34,8 @@ const knownMax = 5000;
 const scanEveryMs = 1000;
 
 const all = new WeakMap<SpaceSession, News>();
-export function newsOf(session: SpaceSession, opening?: Opening): News {
-  const news = all.get(session) ?? new News(session, opening);
+export function newsOf(session: SpaceSession): News {
+  const news = all.get(session) ?? new News(session);
   all.set(session, news);
   return news;
 }
@@ -54,7 +53,6 @@ const isCovered = ({ type, key }: NewsEntry, at: number, entries: readonly NewsE
 export class News {
   readonly #session: SpaceSession;
   readonly #key: string;
-  readonly #openedMs: number;
   readonly #subscribers = new Set<(fresh: readonly NewsEntry[]) => void>();
   #state: Stored;
   #json = '';
@@ -62,13 +60,12 @@ export class News {
   #timer: number | undefined;
   #stop: (() => void) | undefined;
 
-  constructor(session: SpaceSession, opening = openingOf(session)) {
+  constructor(session: SpaceSession) {
     this.#session = session;
-    this.#openedMs = opening.wallMs;
     this.#key = `peerloom/news/${session.spaceId}`;
     this.#state = {
-      sinceMs: this.#openedMs,
-      clock: opening.clock,
+      sinceMs: session.opening.wallMs,
+      clock: [...session.opening.clock],
       changed: [],
       entries: [],
       known: [],
@@ -168,7 +165,8 @@ export class News {
     );
     for (const { documentId } of documents.filter(({ kind }) => kind === 'bookings'))
       for (const { askedMs, ...entry } of finder.inSheet(documentId, id => known.has(id))) {
-        const wasWatched = documentId === watched && askedMs >= this.#openedMs && entry.type !== 'moved-up';
+        const wasWatched =
+          documentId === watched && askedMs >= session.opening.wallMs && entry.type !== 'moved-up';
         if (wasWatched || askedMs < sinceMs) known.add(entry.id);
         else found.push(entry);
       }

@@ -18,20 +18,22 @@ export class Ringing {
   readonly #session: SpaceSession;
   readonly #runtime: SpaceRuntime;
   readonly #server: string;
-  /** Of this replica's operations. A text also has earlier mentions, which must not ring again. */
-  readonly #firstCounter: number;
+  readonly #sinceMs: number;
+  /** Of the operations looked through. A text also has earlier mentions, which must not ring again. */
+  #firstCounter = Infinity;
   /** The length of our log, as far as it has been looked through. */
   #scanned: number;
   /** A device, and the id of a mention of it. */
   readonly #found = new Set<string>();
   readonly #due = new Set<string>();
 
-  constructor(session: SpaceSession, runtime: SpaceRuntime, server: string) {
+  /** Nothing written before `sinceMs` rings. */
+  constructor(session: SpaceSession, runtime: SpaceRuntime, server: string, sinceMs: number) {
     this.#session = session;
     this.#runtime = runtime;
     this.#server = server;
-    this.#firstCounter = session.catalogue.document.context.counter.next;
-    this.#scanned = runtime.replica.clock.get(runtime.replica.replicaId) ?? 0;
+    this.#sinceMs = sinceMs;
+    this.#scanned = session.opening.clock.get(runtime.replica.replicaId) ?? 0;
   }
 
   async ringForNewEdits(): Promise<void> {
@@ -53,7 +55,11 @@ export class Ringing {
     for (let place = delivered.length - 1; place >= 0 && batches.length < length - this.#scanned; place--) {
       const batch = delivered.at(place);
       if (batch === undefined) break;
-      if (batch.replicaId === replicaId) batches.push(batch);
+      if (batch.replicaId !== replicaId) continue;
+      if (batch.stamp.wallMs < this.#sinceMs) break;
+      batches.push(batch);
+      if (batch.body.type === 'operations')
+        this.#firstCounter = Math.min(this.#firstCounter, batch.body.firstCounter);
     }
     this.#scanned = length;
     return batches.flatMap(batch => loggedEditsOf([batch]));

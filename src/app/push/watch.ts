@@ -18,19 +18,22 @@ export function watchBells(session: SpaceSession, runtime: SpaceRuntime): void {
   if (server === undefined) return;
   let own: OwnBells | undefined;
   let ringing: Ringing | undefined;
+  /** What was written before anybody wanted notifications does not ring. */
+  let sinceMs = session.opening.wallMs;
   const renew = async (): Promise<void> => {
     if (!('PushManager' in globalThis) || !(notifies() || keptChoice(bellNotesKey))) return;
     own ??= new (await import('./own-bells.ts')).OwnBells(session, runtime, server);
     await own.renew();
   };
   const ring = async (): Promise<void> => {
-    ringing ??= new (await import('./ringing.ts')).Ringing(session, runtime, server);
+    ringing ??= new (await import('./ringing.ts')).Ringing(session, runtime, server, sinceMs);
     await ringing.ringForNewEdits();
   };
   runtime.use({
     tick: () => {
       jobs.poll('renewing push notifications', renew, checkEveryMs);
       if (session.catalogue.document.root.has(bellsMap)) jobs.poll('notifying absent members', ring);
+      else sinceMs = Date.now();
     },
   });
 }

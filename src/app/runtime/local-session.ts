@@ -60,6 +60,7 @@ type MailboxCode = Awaited<ReturnType<typeof load.mailbox>>;
 
 export class LocalSession implements SpaceSession {
   readonly runtime: SpaceRuntime;
+  readonly opening: SpaceSession['opening'];
   readonly spaceId: SpaceId;
   readonly firstPage: DocumentId;
   readonly lastDocument: DocumentId | undefined;
@@ -104,6 +105,7 @@ export class LocalSession implements SpaceSession {
     const changed = this.#updates.request;
     this.runtime = runtime;
     this.#context = context;
+    this.opening = { wallMs: Date.now(), clock: new Map(runtime.replica.clock) };
     this.spaceId = spaceId;
     this.mesh = mesh;
     this.shelf = shelf;

@@ -57,6 +57,8 @@ export interface SpaceSession {
   readonly hall: HallSession;
   /** The log, for what is new. Absent in a session that has none. */
   readonly replica?: Pick<Replica, 'clock' | 'delivered' | 'deviceOf' | 'readFurther' | 'nameOf' | 'baseOf'>;
+  /** When this session began, and the vector clock then. Code that loads later starts here, and misses nothing. */
+  readonly opening: { readonly wallMs: number; readonly clock: ReadonlyMap<ReplicaId, number> };
   readonly spaceId: SpaceId;
   readonly deviceId: DeviceId;
   readonly firstPage: DocumentId;

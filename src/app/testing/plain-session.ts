@@ -238,6 +238,8 @@ export class PlainGroup implements GroupSession {
 
 export class PlainSession implements SpaceSession {
   readonly group = new PlainGroup();
+  /** Before any virtual time. */
+  readonly opening = { wallMs: 0, clock: new Map<ReplicaId, number>() };
   readonly spaceId = 'c0'.repeat(16) as SpaceId;
   readonly deviceId = device(0);
   readonly firstPage = 'f0'.repeat(16) as DocumentId;

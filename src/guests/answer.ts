@@ -21,6 +21,8 @@ export interface GuestAnswer {
   /** By the id of an item. */
   readonly replies: Readonly<Record<string, GuestReply>>;
   readonly requests: readonly GuestRequest[];
+  /** The `sequence` of the view that its guest saw (GUEST16). Version 1.1 neither writes nor reads it. */
+  readonly view?: number | undefined;
 }
 
 export const blankAnswer: GuestAnswer = { revision: 0, name: '', replies: {}, requests: [] };
@@ -49,13 +51,14 @@ export const isRequest = ({ item, place, since }: GuestRequest): boolean =>
 
 export function parseAnswer(json: string): GuestAnswer | undefined {
   try {
-    const { revision, name, replies, requests } = JSON.parse(json) as GuestAnswer;
+    const { revision, name, replies, requests, view } = JSON.parse(json) as GuestAnswer;
     const given = Object.entries(replies);
     const answer = {
       revision,
       name: cleanGuestName(name),
       replies: Object.fromEntries(given),
       requests: requests.map(({ item, place, since }) => ({ item, place, since })),
+      ...(isUpTo(view, Number.MAX_SAFE_INTEGER) && { view }),
     };
     const isValid =
       isUpTo(revision, guestLimits.revisions) &&

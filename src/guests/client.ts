@@ -118,15 +118,18 @@ export class GuestClient {
     name: string,
     change: (standing: GuestRequest[], revision: number) => Partial<GuestAnswer>,
   ): Promise<boolean> {
-    const { person } = this;
+    const { person, view: shown } = this;
     return this.#inTurn(async () => {
       // Another device may have answered since.
       await this.#exchange();
       const { view } = this;
       const revision = person.answer.revision + 1;
       const changed = change(person.requests.filter(stands), revision);
+      // An answer that has not been received is part of this one, and may have been given to an earlier view.
+      const isPending = person.delivery === 'unsent' || person.delivery === 'sent';
+      const seen = isPending ? person.own.view : shown?.sequence;
       const answer = parseAnswer(
-        JSON.stringify({ ...person.answer, ...changed, revision, name: cleanGuestName(name) }),
+        JSON.stringify({ ...person.answer, ...changed, revision, name: cleanGuestName(name), view: seen }),
       );
       // A paused view has no receipts to continue from.
       if (answer === undefined || view === undefined || view.content.kind === 'paused') return false;

@@ -65,3 +65,9 @@ test.each<object>([
 ])('[GUEST4] malformed answer %# is skipped', change => {
   expect(parseAnswer(JSON.stringify({ ...answer, ...change }))).toBeUndefined();
 });
+
+test('[GUEST16] an answer may name its view, and counts without one', () => {
+  const parsed = (view: unknown) => parseAnswer(JSON.stringify({ ...answer, view }));
+  expect(parsed(1_800_000_000_000)).toStrictEqual({ ...answer, view: 1_800_000_000_000 });
+  for (const view of [undefined, null, -1, '7', {}]) expect(parsed(view)).toStrictEqual(answer);
+});

@@ -47,14 +47,16 @@ export const offerOf = (view: View | undefined): string =>
     ? JSON.stringify([isClosed(view), view.content.items.map(({ label }) => label)])
     : '';
 
-/** `view`: what their guests saw. */
-export function storeAnswers(target: Answerable, mailboxes: LinkMailboxes, view: View | undefined): void {
+/** `earlier`: what their guests saw, unless an answer names the published view. */
+export function storeAnswers(target: Answerable, mailboxes: LinkMailboxes, earlier: View | undefined): void {
   const { kind, document, documentId, transact, nowMs } = target;
-  const { answers, queue } = mailboxes;
+  const { answers, queue, view: published } = mailboxes;
   const isDue = dueFilter(target, mailboxes);
-  const recordTitles =
+  const recorderFor = (view: View | undefined) =>
     view &&
     (kind === 'poll' ? pollTitleRecorder(document, view) : sheetTitleRecorder(document, documentId, view));
+  const recordEarlier = recorderFor(earlier);
+  const recordPublished = recorderFor(published);
   // The earliest request for a place is decided first, so the times follow the host's order (GUEST15).
   const line = queue.inOrder(answers.filter(isDue));
   const firstMs = 1 + Math.max(nowMs, readGuests(document).at(-1)?.receivedMs ?? 0);
@@ -64,6 +66,8 @@ export function storeAnswers(target: Answerable, mailboxes: LinkMailboxes, view:
       transact(() => {
         const askedMs = signed.answer.requests.map(request => firstMs + line.indexOf(request));
         storeAnswer(document, signed, firstMs + line.length + at, askedMs);
+        const sawPublished = published !== undefined && (signed.answer.view ?? 0) >= published.sequence;
+        const recordTitles = sawPublished ? recordPublished : recordEarlier;
         recordTitles?.(signed);
       });
 }

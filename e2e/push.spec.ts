@@ -9,6 +9,14 @@ import { PuppetWriter, startFirefox } from './puppets.ts';
 import { press } from './recovery-screens.ts';
 import { expect, needs, test } from './test.ts';
 
+/** As on a slow line: the tab has written its bells, and still waits for the server when it closes. */
+const stallUploads = ({ page }: PuppetWriter) =>
+  page.evaluate(async () => {
+    const { session } = globalThis.peerloom!;
+    await session.loadMailbox!();
+    session.mailbox!.sync = () => new Promise(() => undefined);
+  });
+
 test('with no tab open, a guest’s request and a mention notify the organiser, and an ended link ends her bells', async ({
   browser,
 }, info) => {
@@ -61,6 +69,7 @@ test('with no tab open, a guest’s request and a mention notify the organiser, 
     await bo.page.keyboard.press('Escape');
     await ana.click('ws-rail >>> a ::-p-text(Shifts)');
     await ana.click('ws-guest-bar >>> button');
+    await stallUploads(ana);
     await ana.click('ws-guest-link >>> ws-notify-switch >>> input');
     const bell = () =>
       bo.page.evaluate(() => {
@@ -93,13 +102,34 @@ test('with no tab open, a guest’s request and a mention notify the organiser, 
     await notified(2, 'You were mentioned in Club');
     expect(service.received.map(({ body }) => String(body)).join()).not.toContain('Club');
     await expect(pia.getByRole('main')).not.toContainText('Confirmed.');
-    await PuppetWriter.open(firefox, `${url}/${route}`);
+    const unfinished = await bell();
+    const back = await PuppetWriter.open(firefox, `${url}/${route}`);
     await expect(pia.getByRole('main')).toContainText('Confirmed.');
+    await expect.poll(bell).not.toBe(unfinished);
 
+    await stallUploads(back);
     const before = await bell();
-    await bo.page.evaluate('peerloom.session.guests().then(guests => guests.end(guests.links[0]))');
+    const documentId = await bo.page.evaluate(async () => {
+      const guests = await globalThis.peerloom!.session.guests!();
+      const link = guests.links[0]!;
+      guests.end(link);
+      return link.documentId;
+    });
     await expect.poll(bell).not.toBe(before);
     expect(service.channels).not.toContain(service.received[0]!.path.slice(1));
+
+    // The tab closes before it has finished with its new bells, and another link ends while she is away.
+    const [channel] = service.channels;
+    await back.page.close();
+    await bo.page.evaluate(async documentId => {
+      const guests = await globalThis.peerloom!.session.guests!();
+      const link = await guests.create(documentId, {});
+      if (typeof link === 'string') throw new Error(link);
+      guests.end(link);
+    }, documentId);
+    expect(service.channels).toContain(channel);
+    await PuppetWriter.open(firefox, `${url}/${route}`);
+    await expect.poll(() => service.channels).not.toContain(channel);
   } finally {
     await firefox.close();
     await server.close();

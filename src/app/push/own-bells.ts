@@ -21,6 +21,8 @@ import { readNotes, writeNotes } from './notes.ts';
 const dayMs = 24 * 3_600_000;
 /** Each renewal adds 3 kB to a space's history. */
 const renewAfterMs = 7 * dayMs;
+/** The time in a note while its bells are being written. */
+const unfinishedMs = 0;
 
 const titles: Readonly<Record<BellReason, string>> = {
   mention: 'You were mentioned in',
@@ -100,12 +102,20 @@ export class OwnBells {
         const note = readNotes().get(spaceId);
         const isOutdated =
           isOpen && takesBells(shown) && (note?.isWritten !== true || Date.now() - note.atMs > renewAfterMs);
-        if (note?.endpoint === endpoint && !isOutdated) continue;
+        if (note?.endpoint === endpoint && note.atMs !== unfinishedMs && !isOutdated) continue;
         const space = await spaces.open(spaceId);
         const isWritten = takesBells(space);
-        const audience = audienceOf(space.runtime);
+        // The note must name the first audience of this subscription, and before anybody can have a bell.
+        // Otherwise a link could end unnoticed, and its guests could still ring.
+        const wasWritten = note?.endpoint === endpoint && note.isWritten;
+        const audience = wasWritten ? note.audience : audienceOf(space.runtime);
+        const keepNote = (atMs: number): void =>
+          writeNotes(
+            readNotes().set(spaceId, { endpoint, audience, isWritten: isWritten || wasWritten, atMs }),
+          );
+        keepNote(unfinishedMs);
         if (isWritten) await writeBells(space, name, subscription, keys);
-        writeNotes(readNotes().set(spaceId, { endpoint, audience, isWritten, atMs: Date.now() }));
+        keepNote(Date.now());
       }
     } finally {
       done.abort();

@@ -1,4 +1,4 @@
-/** Nobody is told that the tickets are gone while a device that is online is about to hand some back. */
+/** A ticket request waits while an online device is about to return tickets. */
 import { expect, test } from 'vitest';
 import { withdrawWish } from './booking-sheet.ts';
 import { club } from './club.testing.ts';

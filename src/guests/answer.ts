@@ -12,6 +12,8 @@ export interface GuestRequest {
   readonly place: number;
   /** The revision that first had it. The group decides a request once, so asking again needs another. */
   readonly since: number;
+  /** The `sequence` of the view in which it was made (GUEST16). Versions before 1.3 neither write nor read it. */
+  readonly view?: number | undefined;
 }
 
 export interface GuestAnswer {
@@ -21,7 +23,7 @@ export interface GuestAnswer {
   /** By the id of an item. */
   readonly replies: Readonly<Record<string, GuestReply>>;
   readonly requests: readonly GuestRequest[];
-  /** The `sequence` of the view that its guest saw (GUEST16). Version 1.1 neither writes nor reads it. */
+  /** The view of the replies, and of requests that name none. Version 1.1 neither writes nor reads it. */
   readonly view?: number | undefined;
 }
 
@@ -45,6 +47,7 @@ export const requestKeyOf = ({ item, place, since }: GuestRequest): string => [i
 const isItem = (value: unknown): value is string => typeof value === 'string' && /^[0-9a-f]{16}$/.test(value);
 const isUpTo = (value: unknown, max: number): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= max;
+const viewField = (view: unknown) => (isUpTo(view, Number.MAX_SAFE_INTEGER) ? { view } : {});
 
 export const isRequest = ({ item, place, since }: GuestRequest): boolean =>
   isItem(item) && isUpTo(place, 0xffff) && isUpTo(since, guestLimits.revisions);
@@ -57,8 +60,8 @@ export function parseAnswer(json: string): GuestAnswer | undefined {
       revision,
       name: cleanGuestName(name),
       replies: Object.fromEntries(given),
-      requests: requests.map(({ item, place, since }) => ({ item, place, since })),
-      ...(isUpTo(view, Number.MAX_SAFE_INTEGER) && { view }),
+      requests: requests.map(({ item, place, since, view }) => ({ item, place, since, ...viewField(view) })),
+      ...viewField(view),
     };
     const isValid =
       isUpTo(revision, guestLimits.revisions) &&

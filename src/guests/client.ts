@@ -106,7 +106,10 @@ export class GuestClient {
     return this.#change(name, () => ({ replies }));
   }
   book(name: string, item: string, place = 0): Promise<boolean> {
-    return this.#change(name, (standing, since) => ({ requests: [...standing, { item, place, since }] }));
+    const view = this.view?.sequence;
+    return this.#change(name, (standing, since) => ({
+      requests: [...standing, { item, place, since, view }],
+    }));
   }
   cancel(name: string, request: GuestRequest): Promise<boolean> {
     return this.#change(name, standing => ({
@@ -125,8 +128,8 @@ export class GuestClient {
       const { view } = this;
       const revision = person.answer.revision + 1;
       const changed = change(person.requests.filter(stands), revision);
-      // An answer that has not been received is part of this one, and may have been given to an earlier view.
-      const isPending = person.delivery === 'unsent' || person.delivery === 'sent';
+      // Writers of 1.2 read one view for all requests, so it is that of the earliest which they may lack.
+      const isPending = person.requests.some(({ state }) => state === 'unsent' || state === 'sent');
       const seen = isPending ? person.own.view : shown?.sequence;
       const answer = parseAnswer(
         JSON.stringify({ ...person.answer, ...changed, revision, name: cleanGuestName(name), view: seen }),

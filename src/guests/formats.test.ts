@@ -71,3 +71,11 @@ test('[GUEST16] an answer may name its view, and counts without one', () => {
   expect(parsed(1_800_000_000_000)).toStrictEqual({ ...answer, view: 1_800_000_000_000 });
   for (const view of [undefined, null, -1, '7', {}]) expect(parsed(view)).toStrictEqual(answer);
 });
+
+test('[GUEST16] each request may name its view, and counts without one', () => {
+  const request = { item: 'ab'.repeat(8), place: 0, since: 1 };
+  const parsed = (view: unknown) =>
+    parseAnswer(JSON.stringify({ ...answer, requests: [{ ...request, view }] }))?.requests;
+  expect(parsed(7)).toStrictEqual([{ ...request, view: 7 }]);
+  for (const view of [undefined, null, -1, '7', {}]) expect(parsed(view)).toStrictEqual([request]);
+});

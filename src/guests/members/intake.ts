@@ -47,16 +47,15 @@ export const offerOf = (view: View | undefined): string =>
     ? JSON.stringify([isClosed(view), view.content.items.map(({ label }) => label)])
     : '';
 
-/** `earlier`: what their guests saw, unless an answer names the published view. */
+/** `earlier`: what their guests saw, unless an answer or a request names the published view. */
 export function storeAnswers(target: Answerable, mailboxes: LinkMailboxes, earlier: View | undefined): void {
   const { kind, document, documentId, transact, nowMs } = target;
   const { answers, queue, view: published } = mailboxes;
   const isDue = dueFilter(target, mailboxes);
-  const recorderFor = (view: View | undefined) =>
-    view &&
-    (kind === 'poll' ? pollTitleRecorder(document, view) : sheetTitleRecorder(document, documentId, view));
-  const recordEarlier = recorderFor(earlier);
-  const recordPublished = recorderFor(published);
+  const viewAt = (sequence = 0): View | undefined =>
+    published !== undefined && sequence >= published.sequence ? published : earlier;
+  const recordTitles =
+    kind === 'poll' ? pollTitleRecorder(document, viewAt) : sheetTitleRecorder(document, documentId, viewAt);
   // The earliest request for a place is decided first, so the times follow the host's order (GUEST15).
   const line = queue.inOrder(answers.filter(isDue));
   const firstMs = 1 + Math.max(nowMs, readGuests(document).at(-1)?.receivedMs ?? 0);
@@ -66,9 +65,7 @@ export function storeAnswers(target: Answerable, mailboxes: LinkMailboxes, earli
       transact(() => {
         const askedMs = signed.answer.requests.map(request => firstMs + line.indexOf(request));
         storeAnswer(document, signed, firstMs + line.length + at, askedMs);
-        const sawPublished = published !== undefined && (signed.answer.view ?? 0) >= published.sequence;
-        const recordTitles = sawPublished ? recordPublished : recordEarlier;
-        recordTitles?.(signed);
+        recordTitles(signed);
       });
 }
 

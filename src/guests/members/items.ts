@@ -27,6 +27,9 @@ export function itemOf({ id, title, when }: Source): Item {
   return { id: itemIdOf(id, when), label, when: span };
 }
 
+/** Finds the view that a guest saw, by the `sequence` that their answer or request names. */
+export type ViewLookup = (sequence: number | undefined) => View | undefined;
+
 /** The title under which `view` shows it, if that is another than its own by now. */
 export function formerTitleIn({ content }: View, source: Source): string | undefined {
   const { id, label } = itemOf(source);

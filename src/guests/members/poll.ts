@@ -8,9 +8,9 @@ import { ballotOf, isDatePoll, pollTree, readPoll, type Poll } from '../../works
 import { formerTitle, recordAgreed } from '../../workspace/model/agreed.ts';
 import { nodeHashOf } from '../answer.ts';
 import type { SignedAnswer } from '../sealed-answer.ts';
-import type { Receipt, View } from '../view.ts';
+import type { Receipt } from '../view.ts';
 import { guestLimits } from '../limits.ts';
-import { formerTitleIn, itemIdsOf, itemOf } from './items.ts';
+import { formerTitleIn, itemIdsOf, itemOf, type ViewLookup } from './items.ts';
 import { copyName, plainName, profileOf, type Guest } from './records.ts';
 import type { Shown, Unfit } from './views.ts';
 
@@ -40,14 +40,13 @@ export function ballotReconciler(document: Document): (guest: Guest) => void {
   };
 }
 
-/** Returns the edit that notes the titles under which a guest has answered `view`, where they matter (GUEST16). */
-export function pollTitleRecorder(document: Document, view: View): (signed: SignedAnswer) => void {
-  const shown = readPoll(document).answers.map(answer => ({
-    node: answer.id,
-    title: answer.title,
-    former: formerTitleIn(view, answer),
-  }));
-  return ({ id }) => {
+/** Returns the edit that notes the titles under which a guest has answered, where they matter (GUEST16). */
+export function pollTitleRecorder(document: Document, viewAt: ViewLookup): (signed: SignedAnswer) => void {
+  const { answers } = readPoll(document);
+  return ({ id, answer }) => {
+    const view = viewAt(answer.view);
+    if (view === undefined) return;
+    const shown = answers.map(one => ({ node: one.id, title: one.title, former: formerTitleIn(view, one) }));
     for (const { node, title, former } of [
       ...shown,
       { node: undefined, title: view.title, former: undefined },

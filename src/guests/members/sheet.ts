@@ -16,10 +16,10 @@ import type { Directory } from '../../workspace/model/people.ts';
 import { isPast, readSheet, waitersIn } from '../../workspace/model/sheet.ts';
 import { nodeHashOf, requestKeyOf, type GuestRequest } from '../answer.ts';
 import { guestLimits } from '../limits.ts';
-import type { RequestState, Slot, View } from '../view.ts';
+import type { RequestState, Slot } from '../view.ts';
 import { hashOf } from '../keys.ts';
 import type { SignedAnswer } from '../sealed-answer.ts';
-import { formerTitleIn, itemIdsOf, itemOf } from './items.ts';
+import { formerTitleIn, itemIdsOf, itemOf, type ViewLookup } from './items.ts';
 import { copyName, plainName, profileOf, type Guest } from './records.ts';
 import type { Shown, Unfit } from './views.ts';
 
@@ -30,16 +30,18 @@ const wishNameOf = ({ id }: Pick<Guest, 'id'>, request: GuestRequest): string =>
 const limitPerGuest = (document: Document): number =>
   Math.min(limitOf(document) || Infinity, guestLimits.requestsPerGuest);
 
-/** Returns the edit that notes the titles under which a guest saw slots that have been renamed since `view` (GUEST16). */
+/** Returns the edit that notes the titles under which a guest saw slots that have been renamed since (GUEST16). */
 export function sheetTitleRecorder(
   document: Document,
   documentId: DocumentId,
-  view: View,
+  viewAt: ViewLookup,
 ): (signed: SignedAnswer) => void {
   const { bookables, deleted } = readBookings(document, documentId);
   const slots = new Map([...bookables, ...deleted].map(slot => [itemOf(slot).id, slot]));
   return signed => {
     for (const request of signed.answer.requests) {
+      const view = viewAt(request.view ?? signed.answer.view);
+      if (view === undefined) continue;
       const slot = slots.get(request.item);
       // A deleted slot gets its wish only when it is restored, perhaps under another title.
       const former = slot && (formerTitleIn(view, slot) ?? deleted.find(one => one === slot)?.title);
@@ -162,7 +164,9 @@ export function showSheet(
         const name = wishNameOf(guest, request);
         const gone = deleted.get(nodeHashOf(request.item));
         return {
-          ...request,
+          item: request.item,
+          place: request.place,
+          since: request.since,
           state: stateOf(name),
           was: slot
             ? formerTitle(document, slot.id, name, slot.title)

@@ -3,9 +3,11 @@
  * sealed file, a vault and mailboxes. Each is opened alone, so that nothing can come from another.
  */
 import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { cp, readFile } from 'node:fs/promises';
-import { chromium, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
+import { chromium } from './browsers.ts';
 import { releasedFragment, releasedPath, releasedText } from './released/unpack.ts';
 import { expect, test } from './test.ts';
 import { PeerProcess } from './vault-process.ts';
@@ -13,10 +15,11 @@ import { Writer } from './writer.ts';
 
 /** `origin`: under which the profile has stored its data. */
 const releases = [
-  { commit: '5d9ce444', origin: 'http://localhost:18190', hasMailboxes: false },
-  { commit: 'c81ba9bf', origin: 'http://localhost:18191', hasMailboxes: true },
-  { commit: 'c55d35de', origin: 'http://localhost:18192', hasMailboxes: true },
-  { commit: 'a7ae960a', origin: 'http://localhost:18193', hasMailboxes: true },
+  { commit: '5d9ce444', origin: 'http://localhost:18190' },
+  { commit: 'c81ba9bf', origin: 'http://localhost:18191' },
+  { commit: 'c55d35de', origin: 'http://localhost:18192' },
+  { commit: 'a7ae960a', origin: 'http://localhost:18193' },
+  { commit: 'faf9f73f', origin: 'http://localhost:18194' },
 ];
 
 /** The `expected.json` of 5d9ce444. */
@@ -134,8 +137,9 @@ async function copyOf(commit: string, name: string): Promise<string> {
   return copy;
 }
 
-for (const { commit, origin, hasMailboxes } of releases) {
+for (const { commit, origin } of releases) {
   const expected = expectedOf(commit);
+  const has = (name: string): boolean => existsSync(releasedPath(commit, name));
   const showsAll = (writer: Writer, bookings: 'confirmed' | 'requested') =>
     showsDocuments(writer, expected, bookings);
   const linkOf = (kind: 'edit' | 'read' | 'keep' | 'ended-edit', url: string): string =>
@@ -174,26 +178,30 @@ for (const { commit, origin, hasMailboxes } of releases) {
     }
   });
 
-  test(
-    `${commit}: the always-on folder opens with the link from before both locks, and serves writers and readers`,
-    { tag: commit === 'c55d35de' ? '@core' : [] },
-    async ({ browser, server }) => {
-      const link = linkOf('ended-edit', server.url);
-      const peer = new PeerProcess('--link', link, '--data', await copyOf(commit, 'always-on'), '--moved');
-      try {
-        const { page } = await Writer.open(await browser.newContext(tall), linkOf('read', server.url));
-        for (const words of expected.page.words) await expect(page.getByRole('article')).toContainText(words);
-        // No writer's tab has been here, so the always-on copy has recorded what it had decided.
-        await open(page, expected.sheet.name);
-        await expect(page.getByRole('main')).toContainText(/Ana, confirmed[^]*(Bo|Pia \(guest\)), confirmed/);
-        const writer = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
-        await showsAll(writer, 'confirmed');
-        await downloadsFile(writer.page, expected);
-      } finally {
-        await peer.end('SIGKILL');
-      }
-    },
-  );
+  if (has('always-on'))
+    test(
+      `${commit}: the always-on folder opens with the link from before both locks, and serves writers and readers`,
+      { tag: commit === 'c55d35de' ? '@core' : [] },
+      async ({ browser, server }) => {
+        const link = linkOf('ended-edit', server.url);
+        const peer = new PeerProcess('--link', link, '--data', await copyOf(commit, 'always-on'), '--moved');
+        try {
+          const { page } = await Writer.open(await browser.newContext(tall), linkOf('read', server.url));
+          for (const words of expected.page.words)
+            await expect(page.getByRole('article')).toContainText(words);
+          // No writer's tab has been here, so the always-on copy has recorded what it had decided.
+          await open(page, expected.sheet.name);
+          await expect(page.getByRole('main')).toContainText(
+            /Ana, confirmed[^]*(Bo|Pia \(guest\)), confirmed/,
+          );
+          const writer = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
+          await showsAll(writer, 'confirmed');
+          await downloadsFile(writer.page, expected);
+        } finally {
+          await peer.end('SIGKILL');
+        }
+      },
+    );
 
   test(`${commit}: the sealed file opens with its link`, async ({ browser, server }) => {
     const writer = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
@@ -202,26 +210,27 @@ for (const { commit, origin, hasMailboxes } of releases) {
     await showsAll(writer, 'requested');
   });
 
-  test(`${commit}: the vault’s folder opens, and a new device fetches everything from it`, async ({
-    browser,
-    server,
-  }) => {
-    const keepLink = linkOf('keep', server.url);
-    const vault = new PeerProcess('--vault', '--link', keepLink, '--data', await copyOf(commit, 'vault'));
-    try {
-      const writer = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
-      const { page } = writer;
-      await page.getByText('I had this space before').click();
-      await page.getByText('Fetch from a vault…').click();
-      await page.getByRole('textbox', { name: 'Keep link of the vault' }).fill(keepLink);
-      await page.getByRole('button', { name: 'Fetch', exact: true }).click();
-      await showsAll(writer, 'requested');
-    } finally {
-      await vault.end('SIGKILL');
-    }
-  });
+  if (has('vault'))
+    test(`${commit}: the vault’s folder opens, and a new device fetches everything from it`, async ({
+      browser,
+      server,
+    }) => {
+      const keepLink = linkOf('keep', server.url);
+      const vault = new PeerProcess('--vault', '--link', keepLink, '--data', await copyOf(commit, 'vault'));
+      try {
+        const writer = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
+        const { page } = writer;
+        await page.getByText('I had this space before').click();
+        await page.getByText('Fetch from a vault…').click();
+        await page.getByRole('textbox', { name: 'Keep link of the vault' }).fill(keepLink);
+        await page.getByRole('button', { name: 'Fetch', exact: true }).click();
+        await showsAll(writer, 'requested');
+      } finally {
+        await vault.end('SIGKILL');
+      }
+    });
 
-  if (hasMailboxes)
+  if (has('mailboxes'))
     test(`${commit}: a guest who is alone opens the space from the mailboxes`, async ({
       browser,
       startServer,
@@ -260,3 +269,18 @@ for (const source of ['mailboxes', 'sealed file'])
     await page.getByRole('button', { name: 'Cy: more' }).click();
     await expect(page.getByRole('menuitem', { name: 'Make an admin…' })).toBeVisible();
   });
+
+test('faf9f73f: waiting guests keep their order, and a personal link shows its booking', async ({
+  browser,
+  startServer,
+}) => {
+  const { url } = await startServer(['--mailboxes', await copyOf('faf9f73f', 'mailboxes')]);
+  const link = `${url}/s${releasedFragment('faf9f73f', 'edit')}`;
+  const { page } = await Writer.open(await browser.newContext(tall), link);
+  await open(page, 'Boat and cabins');
+  const canoe = page.getByRole('main').getByRole('listitem').filter({ hasText: 'Canoe' }).first();
+  await expect(canoe.locator('.owner')).toContainText('Tom (guest)');
+  const mia = await browser.newPage();
+  await mia.goto(`${url}/guest.html${releasedFragment('faf9f73f', 'mia-sheet')}`);
+  await expect(mia.getByRole('main')).toContainText(/Confirmed\.[^]*“Hut” has been changed to “Cabin”/);
+});

@@ -6,10 +6,11 @@ import { cp, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { chromium, type BrowserContext } from '@playwright/test';
+import type { BrowserContext } from '@playwright/test';
 import { startLeashedPeer } from '../headless/leashed.testing.ts';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
 import { createSignalingServer } from '../signaling-server/server.ts';
+import { chromium } from './browsers.ts';
 import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { everything, tabOf } from './tab.ts';
@@ -158,7 +159,7 @@ test('the folder of an always-on replica opens, and hands everything to a guest;
   }
 });
 
-for (const commit of ['a15199c', 'c81ba9bf', 'c55d35de', 'a7ae960a'])
+for (const commit of ['a15199c', 'c81ba9bf', 'c55d35de', 'a7ae960a', 'faf9f73f'])
   test(`a tab of ${commit} and one of today’s write to each other, and both know that the other has it`, async ({
     browser,
     startServer,

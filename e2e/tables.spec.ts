@@ -88,6 +88,7 @@ const rounds = Number(process.env.PEERLOOM_ROUNDS ?? 3);
 for (const [version, commit] of [
   ['1.0', 'c55d35de'],
   ['1.1', 'a7ae960a'],
+  ['1.2', 'faf9f73f'],
 ] as const)
   test(`beside a tab of version ${version}, copies converge and both versions’ repairs come to rest`, async ({
     browser,

@@ -8,6 +8,7 @@ import * as Y from 'yjs';
 import { releasedFragment, releasedPath } from '../../e2e/released/unpack.ts';
 import { Mailboxes } from '../../signaling-server/mailboxes/mailboxes.ts';
 import { createSignalingServer } from '../../signaling-server/server.ts';
+import { openWorkspace } from '../workspace/index.ts';
 import { root } from './examples.testing.ts';
 import type { Space } from './space.ts';
 import { soon, useSpaces } from './spaces.testing.ts';
@@ -163,4 +164,15 @@ test('a7ae960a: a forked log opens from its checkpoint with both branches', asyn
   const diary = space.document('diary');
   expect(diary.text('days').toString()).toMatch(/^The copy went on\.\n(day \d+\n){170}The original went on/);
   expect(diary.toJSON()).toEqual({ crew: { cook: 'Bo', skipper: 'Ana' }, trips: 111 });
+});
+
+test('faf9f73f: a program’s folder opens alone, with its competing and settled values', async () => {
+  await cp(releasedPath('faf9f73f', 'script'), folderOf('script'), { recursive: true });
+  const space = await open('script', { link: releasedFragment('faf9f73f', 'edit'), signaling: [] });
+  const workspace = await openWorkspace(space);
+  const markdown = workspace.open('page', 'Every style').toMarkdown();
+  expect(markdown).toContain('| Rope | 15 | Bo<br>Cy |\n| Nets | 150 / 180 | **Ana** |\n');
+  expect(markdown).toContain('Paid by Monday / Thursday at noon.\n\nWe walk\n\n');
+  const cards = workspace.open('board', 'Who brings what').toJSON().columns[0]!.cards;
+  expect(cards.filter(({ done }) => done).map(({ title }) => title)).toEqual(['Tide table']);
 });

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { BrowserContext } from '@playwright/test';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import type { ReplicaId } from '../src/base/ids.ts';
+import { SeededRandom } from '../src/base/random.ts';
 import { askToRemove, button, come, person, pressAndFollow, takeLink } from './access-screens.ts';
 import { attach, downloads, sample } from './attached.ts';
 import { Booker } from './booking.ts';
@@ -296,10 +297,11 @@ test('a second tab, a reload, a host that is away or loses everything, and a ful
   const bo = await come(browser, link, 'Bo');
   await bo.shows('One. Two. Three. Four.');
 
-  await bo.page.evaluate(() => {
-    const insert = Array.from({ length: 120_000 }, () => Math.random().toString(36).slice(2)).join(' ');
+  const random = new SeededRandom('incompressible');
+  const noise = Array.from({ length: 120_000 }, () => random.fraction().toString(36).slice(2)).join(' ');
+  await bo.page.evaluate(insert => {
     globalThis.peerloom?.session.page.edit([{ from: 0, to: 0, insert }]);
-  });
+  }, noise);
   await expect(bo.pill).toContainText('no room on the server');
   await button(bo, 'Share').click();
   await expect(delivery(bo)).toContainText('This space has used up its room on the server.');
@@ -500,42 +502,43 @@ test('a tab of 5d9ce444 works beside a mailbox, and a newer tab carries its chan
   }
 });
 
-test('a tab of a7ae960a and one of today’s take turns in one mailbox', async ({
-  browser,
-  startServer,
-  folder,
-}) => {
-  const { url } = await startServer(['--mailboxes', folder]);
-  const released = await createSignalingServer({
-    distDir: releasedPath('a7ae960a', 'app'),
-    port: 0,
-    openMailboxes: parts => Mailboxes.open(folder, parts),
-  });
-  try {
-    const ana = await come(browser, url, 'Ana');
-    await ana.type('One.');
-    const { hash } = new URL(await shareWithMailbox(ana));
-    // The servers share only the folder, so the tabs never link.
-    const bo = await come(browser, `http://localhost:${String(released.port)}/s${hash}`, 'Bo');
-    await bo.shows('One.');
-    for (const [writer, reader, words] of [
-      [bo, ana, ' Two.'],
-      [ana, bo, ' Three.'],
-    ] as const) {
-      await writer.append(words);
-      await expect
-        .poll(async () => {
-          for (const { page } of [writer, reader]) await page.evaluate('peerloom.session.mailbox.sync()');
-          return reader.text();
-        })
-        .toContain(words);
+for (const commit of ['a7ae960a', 'faf9f73f'])
+  test(`a tab of ${commit} and one of today’s take turns in one mailbox`, async ({
+    browser,
+    startServer,
+    folder,
+  }) => {
+    const { url } = await startServer(['--mailboxes', folder]);
+    const released = await createSignalingServer({
+      distDir: releasedPath(commit, 'app'),
+      port: 0,
+      openMailboxes: parts => Mailboxes.open(folder, parts),
+    });
+    try {
+      const ana = await come(browser, url, 'Ana');
+      await ana.type('One.');
+      const { hash } = new URL(await shareWithMailbox(ana));
+      // The servers share only the folder, so the tabs never link.
+      const bo = await come(browser, `http://localhost:${String(released.port)}/s${hash}`, 'Bo');
+      await bo.shows('One.');
+      for (const [writer, reader, words] of [
+        [bo, ana, ' Two.'],
+        [ana, bo, ' Three.'],
+      ] as const) {
+        await writer.append(words);
+        await expect
+          .poll(async () => {
+            for (const { page } of [writer, reader]) await page.evaluate('peerloom.session.mailbox.sync()');
+            return reader.text();
+          })
+          .toContain(words);
+      }
+      await leave(bo, 'and in the mailbox');
+      await leave(ana);
+    } finally {
+      await released.close();
     }
-    await leave(bo, 'and in the mailbox');
-    await leave(ana);
-  } finally {
-    await released.close();
-  }
-});
+  });
 
 test('an absent member has their latest name, from a meeting or from the server', async ({
   browser,

@@ -1,6 +1,8 @@
 /** `space.store` in browsers: a bank whose leader is killed, a second tab, and a member of a released version. */
 import type { Page } from '@playwright/test';
+import { commitSeed } from '../scripts/commit.mjs';
 import { createSignalingServer } from '../signaling-server/server.ts';
+import { SeededRandom } from '../src/base/random.ts';
 import { Booker } from './booking.ts';
 import { soonStable } from './group-tuning.ts';
 import { useLibrary } from './library.ts';
@@ -30,32 +32,45 @@ const hasVoters = (page: Page, total: number) =>
 
 const openAccounts = (page: Page) =>
   page.evaluate(() => space!.store.transact(tx => [0, 1, 2, 3].forEach(n => tx.put(`account/${n}`, 25))));
+function accountsFor(name: string): number[] {
+  const random = new SeededRandom(commitSeed()).split(name);
+  return Array.from({ length: 1000 }, () => random.below(4));
+}
 /** Moves money until it is stopped. Each transfer also counts itself under `count/NAME`. */
 const startTransfers = (page: Page, name: string) =>
-  page.evaluate(name => {
-    const { store } = space!;
-    const sum = (accounts: Map<string, unknown>) =>
-      [...accounts.values()].reduce<number>((a, b) => a + Number(b), 0);
-    const account = () => `account/${Math.floor(4 * Math.random())}`;
-    const stopped = new AbortController();
-    const transfer = async (): Promise<void> => {
-      while (!stopped.signal.aborted) {
-        const [from, to] = [account(), account()];
-        const outcome = await store.tryTransact(tx => {
-          const amount = Math.min(7, Number(tx.get(from)));
-          tx.put(from, Number(tx.get(from)) - amount);
-          tx.put(to, Number(tx.get(to)) + amount);
-          tx.put(`count/${name}`, Number(tx.get(`count/${name}`) ?? 0) + 1);
-        });
-        if (outcome.ok) bank.committed++;
-        else if (outcome.reason === 'in-doubt') bank.inDoubt++;
-        bank.totals.add(sum(await store.list('account/')));
-      }
-    };
-    const running = transfer();
-    globalThis.bank = { totals: new Set(), committed: 0, inDoubt: 0, stop: () => (stopped.abort(), running) };
-    store.watch('account/', accounts => accounts.size > 0 && bank.totals.add(sum(accounts)));
-  }, name);
+  page.evaluate(
+    ({ name, picks }) => {
+      const { store } = space!;
+      const sum = (accounts: Map<string, unknown>) =>
+        [...accounts.values()].reduce<number>((a, b) => a + Number(b), 0);
+      let picked = 0;
+      const account = () => `account/${picks[picked++ % picks.length]!}`;
+      const stopped = new AbortController();
+      const transfer = async (): Promise<void> => {
+        while (!stopped.signal.aborted) {
+          const [from, to] = [account(), account()];
+          const outcome = await store.tryTransact(tx => {
+            const amount = Math.min(7, Number(tx.get(from)));
+            tx.put(from, Number(tx.get(from)) - amount);
+            tx.put(to, Number(tx.get(to)) + amount);
+            tx.put(`count/${name}`, Number(tx.get(`count/${name}`) ?? 0) + 1);
+          });
+          if (outcome.ok) bank.committed++;
+          else if (outcome.reason === 'in-doubt') bank.inDoubt++;
+          bank.totals.add(sum(await store.list('account/')));
+        }
+      };
+      const running = transfer();
+      globalThis.bank = {
+        totals: new Set(),
+        committed: 0,
+        inDoubt: 0,
+        stop: () => (stopped.abort(), running),
+      };
+      store.watch('account/', accounts => accounts.size > 0 && bank.totals.add(sum(accounts)));
+    },
+    { name, picks: accountsFor(name) },
+  );
 async function commitsMore(page: Page): Promise<void> {
   const committed = () => page.evaluate(() => bank.committed);
   const before = await committed();
@@ -145,7 +160,7 @@ test('a second tab reads after a token, waits for a lock, and decides once the f
   expect(await listOf(await library.openSpace(context, { link, store: true }))).toEqual({ page: 2 });
 });
 
-for (const commit of ['5d9ce444', 'c81ba9bf', 'c55d35de', 'a7ae960a'])
+for (const commit of ['5d9ce444', 'c81ba9bf', 'c55d35de', 'a7ae960a', 'faf9f73f'])
   test(`a tab of ${commit} decides transactions, follows them as a voter, and still books`, async ({
     browser,
   }) => {

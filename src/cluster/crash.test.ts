@@ -9,7 +9,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { commitSeed } from '../../scripts/commit.mjs';
 import { createSignalingServer } from '../../signaling-server/server.ts';
+import { SeededRandom } from '../base/random.ts';
 import { encodeLinkFragment } from '../base/space-keys.ts';
 import { check } from '../consistency/linearizability/check.ts';
 import { registerModel } from '../consistency/linearizability/models/register.ts';
@@ -92,13 +94,14 @@ async function underLoad(protocols: readonly ProtocolName[], faults: () => Promi
   setMaxListeners(0, ended.signal);
   const clients = protocols.flatMap(protocol =>
     [true, false].map(async isWrite => {
+      const random = new SeededRandom(commitSeed()).split(`${protocol} ${String(isWrite)}`);
       for (let tookMs = 0; !ended.signal.aborted;) {
         // Slow answers slow the clients down, so that a busy machine is not overwhelmed.
-        await sleep(Math.random() * (1000 + 4 * tookMs), undefined, { signal: ended.signal }).catch(
+        await sleep(random.fraction() * (1000 + 4 * tookMs), undefined, { signal: ended.signal }).catch(
           () => undefined,
         );
         const beganMs = performance.now();
-        await call(protocol, 1 + Math.floor(Math.random() * 4), 'hot', isWrite, 2000);
+        await call(protocol, 1 + random.below(4), 'hot', isWrite, 2000);
         tookMs = performance.now() - beganMs;
       }
     }),

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { concatBytes, utf8 } from '../../base/bytes.ts';
 import { imageBytesMax, imageEdgeMax } from '../../base/limits.ts';
+import { SeededRandom } from '../../base/random.ts';
 import { imageInfo, isLong } from './image-info.ts';
 import { fitImage } from './fit-image.ts';
 import { shrink } from './shrink.ts';
@@ -274,7 +275,8 @@ describe('what moves', () => {
     expect(await framesOf(bytes, 'image/png')).toEqual(await framesOf(source, 'image/gif'));
   });
 
-  const noise = (length: number): number[] => Array.from({ length }, () => Math.floor(Math.random() * 4));
+  const random = new SeededRandom('noise');
+  const noise = (length: number): number[] => Array.from({ length }, () => random.below(4));
 
   test('a GIF that is too large gets smaller, and goes on moving for as long', { tags: 'rest' }, async () => {
     const frames = Array.from({ length: 24 }, () => noise(300 * 200));

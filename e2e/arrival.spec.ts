@@ -28,6 +28,8 @@ test('an invitation outlives a disk that fails and the browser inside another pr
 
   const failing = await browser.newContext();
   await failing.addInitScript(() => {
+    // A new page is about:blank at first, which lacks this API.
+    if (!isSecureContext) return;
     if (localStorage.getItem('failed') !== null) return;
     localStorage.setItem('failed', 'yes');
     IDBFactory.prototype.open = () => {
@@ -102,6 +104,8 @@ test('a browser without the keys of a device is told so, with those that have th
 }) => {
   const context = await browser.newContext({ permissions: ['clipboard-read', 'clipboard-write'] });
   await context.addInitScript(() => {
+    // A new page is about:blank at first, which has no WebCrypto.
+    if (!isSecureContext) return;
     const { generateKey } = SubtleCrypto.prototype;
     SubtleCrypto.prototype.generateKey = function (this: SubtleCrypto, ...asked: unknown[]) {
       return asked[0] === 'Ed25519'

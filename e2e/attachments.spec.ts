@@ -34,7 +34,11 @@ const errorsOf = (...all: Writer[]): string[] => all.flatMap(({ errors }) => err
 /** A browser that has promised not to evict its storage. */
 async function protectedContext(browser: Browser): Promise<BrowserContext> {
   const context = await browser.newContext();
-  await context.addInitScript(() => (navigator.storage.persisted = () => Promise.resolve(true)));
+  await context.addInitScript(() => {
+    // A new page is about:blank at first, which lacks this API.
+    if (!isSecureContext) return;
+    navigator.storage.persisted = () => Promise.resolve(true);
+  });
   return context;
 }
 

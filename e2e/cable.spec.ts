@@ -17,7 +17,7 @@ for (const [end, until] of [
 ] as const) {
   test(
     `a cable pulled out at the ${end}, until its link is ${until}, stops delivery and heals within five seconds`,
-    { tag: ['@alone', '@slow'] },
+    { tag: '@slow', lock: '-exclusive-' },
     async ({ server }) => {
       await onCables(server, async ({ ana, bo, host }) => {
         const off = (): void => {
@@ -34,7 +34,7 @@ for (const [end, until] of [
 
 test(
   'a host that comes to another address, as from one network to the next, is met again there',
-  { tag: ['@alone', '@slow'] },
+  { tag: '@slow', lock: '-exclusive-' },
   async ({ server }) => {
     await onCables(server, async ({ ana, bo, host }) => {
       await ana.append(' At home.');

@@ -11,10 +11,11 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { chromium, type Browser } from '@playwright/test';
+import type { Browser } from '@playwright/test';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
 import { whyMissing } from '../scripts/programs.mjs';
 import { errorMessage } from '../src/base/errors.ts';
+import { chromium } from './browsers.ts';
 
 /**
  * The words of a command as one types it; throws with what it said when it fails, or hangs: no test

@@ -49,7 +49,7 @@ async function allRead(members: readonly Classmate[], expected: string): Promise
 
 test(
   'thirty type, split in two, book the last seat on both sides, and heal',
-  { tag: '@alone' },
+  { tag: '@slow', lock: '-exclusive-' },
   async ({ browser, server }, info) => {
     test.setTimeout(1_800_000);
     const tabs: Booker[] = [];

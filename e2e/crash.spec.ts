@@ -10,9 +10,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
-import { chromium } from '@playwright/test';
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
+import { chromium, newPuppetPage } from './browsers.ts';
 import { expect, test } from './test.ts';
 import './writer.ts';
 
@@ -100,7 +100,7 @@ function launch(profile: string): Promise<Browser> {
 }
 
 async function open(browser: Browser, url: string, stand?: readonly [Point, number]): Promise<Page> {
-  const page = await browser.newPage();
+  const page = await newPuppetPage(browser);
   if (stand !== undefined) {
     await page.setBypassServiceWorker(true);
     await page.setRequestInterception(true);

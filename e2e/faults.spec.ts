@@ -4,8 +4,9 @@ import { once } from 'node:events';
 import { mkdtemp, readdir, readFile, rm, stat, truncate } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { chromium, type Browser } from '@playwright/test';
+import type { Browser } from '@playwright/test';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
+import { chromium } from './browsers.ts';
 import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 

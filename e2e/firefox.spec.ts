@@ -246,7 +246,7 @@ test(
 for (const lever of ['the app’s switch', 'an `offline` event'] as const)
   test(
     `in Firefox ${lever} stops delivery within 200 ms, is seen and heals within five seconds each`,
-    { tag: ['@alone', '@slow'] },
+    { tag: '@slow', lock: '-exclusive-' },
     async ({ browser, server }) => {
       if (firefox === undefined) throw new Error('no Firefox');
       const bo = await Writer.open(await browser.newContext(), server.url, 'Bo');

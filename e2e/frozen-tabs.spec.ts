@@ -1,7 +1,8 @@
 /** Real tabs that are hidden and then frozen, as on a phone. */
-import { chromium, type BrowserContext, type Page } from '@playwright/test';
+import type { BrowserContext, Page } from '@playwright/test';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import { Booker } from './booking.ts';
+import { chromium } from './browsers.ts';
 import { startChromium } from './puppets.ts';
 import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';

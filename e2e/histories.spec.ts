@@ -11,7 +11,7 @@ import type { ReplicaId } from '../src/base/ids.ts';
 
 test(
   'what five tabs booked and swapped, through a cut and the kill of the leader, can have happened one after the other; with one booking confirmed twice it cannot',
-  { tag: ['@slow', '@alone'] },
+  { tag: '@slow', lock: '-exclusive-' },
   async ({ browser, server }) => {
     const all = await bookers(browser, server.url, five, { voters: 3 });
     const [[ana, bo], [cleo, dev, eli]] = await sidesOf(all);

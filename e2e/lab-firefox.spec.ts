@@ -1,6 +1,7 @@
 /** The built Lab on another engine. A link names the hash of its play, and the page compares it. */
 import { storyHashes, storyOf } from '../src/lab/experiments/stories.testing.ts';
 import { linkTo } from '../src/experiment/link.ts';
+import { newPuppetPage } from './browsers.ts';
 import { startFirefox } from './puppets.ts';
 import { expect, needs, test } from './test.ts';
 
@@ -9,7 +10,7 @@ test('Firefox plays each experiment as Node and Chromium do', { tag: '@slow' }, 
   test.setTimeout(900_000);
   const firefox = await startFirefox();
   try {
-    const page = await firefox.newPage();
+    const page = await newPuppetPage(firefox);
     const noticeOf = async (id: string, hash: string): Promise<string | undefined> => {
       const link = linkTo({ experiment: storyOf(id).experiment, atMs: 1000, hash });
       await page.goto('about:blank');

@@ -71,36 +71,38 @@ async function phoneJoinsAndBooks(ana: Writer, browser: Browser, origin: string)
   await expect(page.getByRole('textbox', { name: 'Link for the new device' })).toHaveValue(atOrigin);
 }
 
-test('a space from localhost stays with --lan, and a phone in another network namespace joins and books @alone', async ({
-  browser,
-}) => {
-  const without = whyNoCables();
-  test.skip(without !== undefined, without);
-  const port = await freePort();
-  expect(await peerloom(port)).toMatch(/--lan[^]*Mailboxes are off/);
-  const ana = await Writer.open(
-    await browser.newContext({ serviceWorkers: 'allow' }),
-    `http://localhost:${String(port)}`,
-    'Ana',
-  );
-  await ana.type('Club');
-  await ana.page.waitForFunction(() => navigator.serviceWorker.controller !== null);
-  // Chromium aborts its requests when the machine gets an address, so no page may be loading now.
-  const cables = new Cables();
-  try {
-    const origin = `https://${cables.address}:${String(port)}`;
-    const host = await cables.host(origin);
-    const printed = await peerloom(port, '--lan', '--host', cables.address);
-    expect(printed).toContain(origin);
-    expect(await peerloom(port, '--lan', '--host', cables.address)).toContain(
-      /(?:\w\w:){31}/.exec(printed)![0],
+test(
+  'a space from localhost stays with --lan, and a phone in another network namespace joins and books',
+  { lock: '-exclusive-' },
+  async ({ browser }) => {
+    const without = whyNoCables();
+    test.skip(without !== undefined, without);
+    const port = await freePort();
+    expect(await peerloom(port)).toMatch(/--lan[^]*Mailboxes are off/);
+    const ana = await Writer.open(
+      await browser.newContext({ serviceWorkers: 'allow' }),
+      `http://localhost:${String(port)}`,
+      'Ana',
     );
-    await ana.page.reload();
-    await phoneJoinsAndBooks(ana, host.browser, origin);
-  } finally {
-    await cables.close();
-  }
-});
+    await ana.type('Club');
+    await ana.page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    // Chromium aborts its requests when the machine gets an address, so no page may be loading now.
+    const cables = new Cables();
+    try {
+      const origin = `https://${cables.address}:${String(port)}`;
+      const host = await cables.host(origin);
+      const printed = await peerloom(port, '--lan', '--host', cables.address);
+      expect(printed).toContain(origin);
+      expect(await peerloom(port, '--lan', '--host', cables.address)).toContain(
+        /(?:\w\w:){31}/.exec(printed)![0],
+      );
+      await ana.page.reload();
+      await phoneJoinsAndBooks(ana, host.browser, origin);
+    } finally {
+      await cables.close();
+    }
+  },
+);
 
 test(
   'the public recipe’s unit is valid, and its command works behind its Caddyfile',

@@ -2,8 +2,9 @@
 import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { chromium, type BrowserContext, type Page } from '@playwright/test';
+import type { BrowserContext, Page } from '@playwright/test';
 import { startLeashedPeer } from '../headless/leashed.testing.ts';
+import { chromium } from './browsers.ts';
 import { linkOf, lockStateOf, lockWithout, worksUnder } from './locked.ts';
 import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';

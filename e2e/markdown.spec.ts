@@ -178,5 +178,8 @@ async function meansHarm(server: AppServer, browser: Browser, texts: typeof heav
 test('a page that means harm runs nothing and asks for nothing', ({ browser, server }) =>
   meansHarm(server, browser, heavy.slice(0, 1)));
 
-test('a page that means harm, with megabytes of it, freezes nobody @slow @alone', ({ browser, server }) =>
-  meansHarm(server, browser, heavy));
+test(
+  'a page that means harm, with megabytes of it, freezes nobody @slow',
+  { lock: '-exclusive-' },
+  ({ browser, server }) => meansHarm(server, browser, heavy),
+);

@@ -3,11 +3,12 @@
  * has: so Debian's is driven by puppeteer-core over WebDriver BiDi. And it keeps every page
  * visible: so what becomes of a hidden one is seen here as well.
  */
-import { chromium, expect } from '@playwright/test';
+import { expect } from '@playwright/test';
 import puppeteer, { type Browser, type BrowserContext, type Page } from 'puppeteer-core';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
 import { pathOf } from '../scripts/programs.mjs';
 import './writer.ts';
+import { chromium, newPuppetPage } from './browsers.ts';
 
 /** `profile`: a folder that outlives it. */
 export async function startFirefox(
@@ -67,7 +68,7 @@ export class PuppetWriter {
     url: string,
     before?: (page: Page) => Promise<unknown>,
   ): Promise<PuppetWriter> {
-    const writer = new PuppetWriter(await browser.newPage());
+    const writer = new PuppetWriter(await newPuppetPage(browser));
     await before?.(writer.page);
     await writer.page.goto(url);
     await writer.ready();

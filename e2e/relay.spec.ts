@@ -138,7 +138,7 @@ for (const [how, moves] of [
 ] as const) {
   test(
     `with UDP dropped two write; one ${how}, the link becomes direct, and nothing is lost or doubled`,
-    { tag: ['@alone', '@slow'] },
+    { tag: '@slow', lock: '-exclusive-' },
     async ({ server }) => {
       const without = whyNoFirewall();
       test.skip(without !== undefined, without);

@@ -7,5 +7,5 @@ export default defineConfig({
   testDir: 'screenshots',
   testIgnore: [],
   outputDir: '../test-results/screenshots',
-  reporter: 'line',
+  workers: 1,
 });

@@ -1,6 +1,7 @@
 /** Pages that stop without going away: a machine that sleeps, and a tab that nobody looks at. */
-import { chromium, type Browser } from '@playwright/test';
+import type { Browser } from '@playwright/test';
 import { findChromium, launchArgs } from '../scripts/chromium.mjs';
+import { chromium } from './browsers.ts';
 import { PuppetWriter, startChromium } from './puppets.ts';
 import { expect, test } from './test.ts';
 import { allEqual, healingBeatsMax, Writer } from './writer.ts';

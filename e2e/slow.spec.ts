@@ -11,7 +11,7 @@ const pasteLength = 4_000_000;
 
 test(
   '4 MB pasted over a cable of 1 Mbit/s delay no heartbeat past its threshold',
-  { tag: ['@alone', '@slow'] },
+  { tag: '@slow', lock: '-exclusive-' },
   async ({ server }) => {
     await onCables(
       server,

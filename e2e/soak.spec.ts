@@ -47,7 +47,7 @@ const batchesOf = ({ page }: Writer): Promise<number> =>
 
 test(
   `${String(peers)} peers write for ${String(minutes)} minutes`,
-  { tag: ['@alone', '@slow'] },
+  { tag: '@slow', lock: '-exclusive-' },
   async ({ browser, server }) => {
     test.setTimeout((30 + minutes) * 60_000);
     const first = await Writer.open(await browser.newContext(small), server.url, 'Peer 0');

@@ -11,7 +11,7 @@ const small = { viewport: { width: 960, height: 600 } };
 
 test(
   'what five people did to each kind of document on two sides of a split is the same for all afterwards',
-  { tag: ['@slow', '@alone'] },
+  { tag: '@slow', lock: '-exclusive-' },
   async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(small), server.url, 'Ana');
     await ana.type('Start. ');

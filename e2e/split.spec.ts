@@ -40,7 +40,7 @@ async function editAtRandom(
 
 test(
   'five peers that type 200 random edits each during a 2 | 3 split end equal, every token present',
-  { tag: ['@slow', '@alone'] },
+  { tag: '@slow', lock: '-exclusive-' },
   async ({ browser, server }) => {
     test.setTimeout(600_000);
     const ana = await Writer.open(await browser.newContext(small), server.url, 'Ana');

@@ -1,5 +1,7 @@
-/** Playwright's `test`, with fixtures that start the server and clean up after each test. */
-import { test as base, type BrowserContext } from '@playwright/test';
+/** Playwright's `test`, with fixtures that start the server, check pages for errors, and clean up. */
+import { test as base } from '@playwright/test';
+import { watchBrowser } from './browsers.ts';
+import { takeUnexpectedErrors } from './page-errors.ts';
 import { AppServer } from './server.ts';
 import { whyMissing, type Program } from '../scripts/programs.mjs';
 
@@ -15,17 +17,19 @@ interface Fixtures {
   /** The server of a plain `npm start`, which offers mailboxes. */
   plainServer: AppServer;
   closeContexts: undefined;
-  noJobFailures: undefined;
-}
-
-const jobFailures: string[] = [];
-
-/** Takes what a page or a process has logged. A bug in a background job fails the running test. */
-export function checkLog(text: string): void {
-  if (text.includes('Peerloom met an unexpected error')) jobFailures.push(text);
+  noPageErrors: undefined;
 }
 
 export const test = base.extend<Fixtures>({
+  browser: [({ browser }, use) => use(watchBrowser(browser)), { scope: 'worker' }],
+  // It is set up first, and so checks last, when all pages have closed.
+  noPageErrors: [
+    async ({}, use) => {
+      await use(undefined);
+      base.expect(takeUnexpectedErrors(), 'uncaught errors in pages').toEqual([]);
+    },
+    { auto: true },
+  ],
   startServer: async ({}, use) => {
     const servers: AppServer[] = [];
     await use(async (args, port) => {
@@ -47,17 +51,6 @@ export const test = base.extend<Fixtures>({
     async ({ browser }, use) => {
       await use(undefined);
       await Promise.all(browser.contexts().map(context => context.close()));
-    },
-    { auto: true },
-  ],
-  noJobFailures: [
-    async ({ browser }, use) => {
-      const watch = (context: BrowserContext): void =>
-        void context.on('console', message => checkLog(message.text()));
-      browser.on('context', watch);
-      await use(undefined);
-      browser.off('context', watch);
-      base.expect(jobFailures.splice(0)).toEqual([]);
     },
     { auto: true },
   ],

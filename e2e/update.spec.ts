@@ -189,6 +189,8 @@ test(
   { tag: '@slow' },
   async ({ context }) => {
     await context.addInitScript(() => {
+      // A new page is about:blank at first, which lacks this API.
+      if (!isSecureContext) return;
       const { prototype } = ServiceWorker;
       prototype.postMessage = new Proxy(Reflect.get(prototype, 'postMessage'), {
         apply(post, worker, args: [{ type: string }]) {

@@ -7,7 +7,9 @@ import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { pathOf } from '../scripts/programs.mjs';
+import { checkLog, reportPageError } from './page-errors.ts';
 import { freePort, listens } from './server.ts';
 import { expect } from './test.ts';
 import './writer.ts';
@@ -53,11 +55,17 @@ export class WebKit {
       GIO_USE_NETWORK_MONITOR: 'base',
       GIO_USE_PROXY_RESOLVER: 'dummy',
     });
-    driver.stdout.resume();
+    // WebDriver has no event for an uncaught error, so the browser prints its console.
+    createInterface(driver.stdout).on('line', line => {
+      if (line.includes('CONSOLE JS ERROR')) reportPageError(line);
+      else checkLog(line);
+    });
     this.#processes.unshift(driver);
     await expect.poll(() => listens(port)).toBe(true);
     this.#url = `http://127.0.0.1:${String(port)}/session`;
-    const { sessionId } = await this.#post<{ sessionId: string }>('', { capabilities: {} });
+    const args = ['--automation', '--enable-write-console-messages-to-stdout=true'];
+    const capabilities = { alwaysMatch: { 'webkitgtk:browserOptions': { args } } };
+    const { sessionId } = await this.#post<{ sessionId: string }>('', { capabilities });
     this.#url += `/${sessionId}`;
   }
 

@@ -7,7 +7,6 @@ import type { TransportEvent } from '../src/net/transport.ts';
 import type { SpaceSession } from '../src/app/session/space-session.ts';
 import { countBeats, tabOf } from './tab.ts';
 import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
-import { checkLog } from './test.ts';
 
 /**
  * The session as it is behind the screens (src/app/runtime/local-session.ts), as far as tests look
@@ -51,8 +50,6 @@ export class Writer {
     this.page = page;
     page.on('pageerror', error => this.errors.push(error.message));
     page.on('console', message => {
-      // The fixture does not see a persistent context.
-      checkLog(message.text());
       if (message.type() === 'error' && !/ERR_|WebSocket|Failed to load/.test(message.text())) {
         this.errors.push(message.text());
       }

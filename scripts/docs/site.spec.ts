@@ -1,9 +1,9 @@
 /** The manual's site in dist-docs/, as its readers use it. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from '@playwright/test';
 import type { PreviewServer } from 'vite';
 import { freePort } from '../../e2e/server.ts';
+import { expect, test } from '../../e2e/test.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { ROOT } from '../run.mjs';
 import { serveSite } from './serve.mjs';
@@ -60,7 +60,6 @@ test('the reference has the public methods of every entry point, and no internal
 
 test('each reader has a sidebar, and search and the dark theme need no other origin', async ({ page }) => {
   const faults: string[] = [];
-  page.on('pageerror', error => faults.push(error.message));
   await page.route(
     url => !url.href.startsWith(home),
     route => {

@@ -6,6 +6,7 @@
  * of the same URL fails without a request. A URL with a query is another module to them. That does
  * not help if one of the chunk's own imports has failed: then only a reload does.
  */
+import { isImportFailure } from '../base/errors.ts';
 
 /** On the window: a chunk is there, but this page cannot load it. */
 export const chunkStuckEvent = 'peerloom:chunk-stuck';
@@ -19,6 +20,8 @@ const importUrl = (url: string): Promise<unknown> => import(/* @vite-ignore */ u
 export function importChunk(path: string): Promise<unknown> {
   const url = new URL(path, import.meta.url).href;
   return importUrl(url).catch((error: unknown) => {
+    // The chunk has thrown. Its caller may show that as a failed download, which would hide the bug.
+    if (!isImportFailure(error)) reportError(error);
     if (!retries.has(url)) retries.set(url, retry(url, error));
     return retries.get(url);
   });

@@ -1,6 +1,7 @@
 /** Opens a space in this tab: its runtime on the tab's platform, and the session that the screens see. */
 import { firstPageIdOf } from '../../base/ids.ts';
 import { sayingFirst } from '../../net/webrtc/saying-first.ts';
+import { ignoreExpected } from '../../space/runtime/failures.ts';
 import type { Network, LazyAdapters } from '../../space/runtime/platform.ts';
 import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { openTabPlatform, wasCleared } from '../../space/tab/tab-platform.ts';
@@ -78,7 +79,7 @@ async function open(gathered: Gathered): Promise<LocalSession> {
     mesh: meeting.mesh,
     connectNow: () => meeting.connectNow(),
     place,
-    storePlace: now => void profiles.keepPlace(spaceId, now),
+    storePlace: now => void profiles.keepPlace(spaceId, now).catch(ignoreExpected),
     shelf: shelfOf(profiles, spaceId, device.deviceKey),
     meetings: gathered.meetings,
     isNewProfile: gathered.isNewProfile,
@@ -99,7 +100,8 @@ async function open(gathered: Gathered): Promise<LocalSession> {
   meeting.opened({ session, changed: nextChange(session), named, isFounder });
   meeting.mesh.subscribe(event => {
     // A copy of this profile works under this tab's name. After a reload this tab has another.
-    if (event.type === 'copy' && event.isThere) void profiles.countCopy(spaceId).then(() => reopen(session));
+    if (event.type === 'copy' && event.isThere)
+      void profiles.countCopy(spaceId).then(() => reopen(session), ignoreExpected);
   });
   const reached = isGuest && isEmpty(stored) ? meeting.reached(reachedWithinMs) : undefined;
   const started = session.start();

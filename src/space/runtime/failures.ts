@@ -1,5 +1,5 @@
 import type { NotKept } from '../../replica/status.ts';
-import { errorMessage } from '../../base/errors.ts';
+import { errorMessage, isImportFailure } from '../../base/errors.ts';
 
 const causes: Readonly<Record<NotKept, string>> = {
   full: 'the disk is full',
@@ -56,8 +56,6 @@ const wrapperNames = ['UnreadableLog', 'FileFailure', 'OpenFailure'];
 const misuseNames = ['DataCloneError', 'DataError', 'InvalidAccessError', 'ReadOnlyError', 'SyntaxError'];
 /** The operating system's and LevelDB's. Node's own `ERR_…` are wrong calls. */
 const ioCode = /^(E[A-Z]+|LEVEL_\w+)$/;
-/** Browsers reject an `import()` that the network has failed with a plain TypeError. */
-const importFailure = /dynamically imported module|importing a module script|unable to preload/i;
 
 /** Whether `error` is failed I/O or a cancellation. Everything else counts as a bug. */
 export function isExpected(error: unknown): boolean {
@@ -65,7 +63,7 @@ export function isExpected(error: unknown): boolean {
   if (error instanceof DOMException) return !misuseNames.includes(error.name);
   if (wrapperNames.includes(error.name)) return error.cause === undefined || isExpected(error.cause);
   if ('code' in error && ioCode.test(String(error.code))) return true;
-  return expectedNames.includes(error.name) || importFailure.test(error.message);
+  return expectedNames.includes(error.name) || isImportFailure(error);
 }
 
 /** For `catch`, where the caller can do without the result. A bug is thrown on. */

@@ -8,6 +8,7 @@ import type { ProfileStore, SpaceRecord } from '../../storage/indexeddb/profile-
 import { watchAside } from '../../storage/indexeddb/spaces-aside.ts';
 import { isEmpty, type StoredSpace } from '../../storage/store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
+import { ignoreExpected } from '../runtime/failures.ts';
 import type { Disk, Host, OpenedPlatform, Platform, Scheduler } from '../runtime/platform.ts';
 import { webDevice } from '../web/device.ts';
 import { webSystem } from '../web/system.ts';
@@ -87,7 +88,7 @@ async function incarnationMinOf(storage: TabStorage): Promise<number> {
   if (wasCleared(storage)) return profiles.countLoss(spaceId);
   if (losses > 0 || !isEmpty(stored)) return losses;
   const first = firstIncarnation({ crypto: nobleCrypto, device, keys: record, slot: slot.number }, founds);
-  void profiles.beginAt(spaceId, first);
+  void profiles.beginAt(spaceId, first).catch(ignoreExpected);
   return first;
 }
 
@@ -114,7 +115,7 @@ function diskOf({ profiles, slot, record: { spaceId } }: TabStorage, courier: Co
     updateKeyring: async change =>
       (await profiles.keepKeyring(spaceId, held => change(held.keyring))).keyring,
     guardKey: (secret, replaced) => courier.worksUnder(secret, replaced),
-    markFounded: () => void profiles.founded(spaceId).catch(() => undefined),
+    markFounded: () => void profiles.founded(spaceId).catch(ignoreExpected),
     shared: {
       locks: webLocks,
       seatLock: slot.seatLock,

@@ -1,7 +1,7 @@
 /**
  * End-to-end tests: the built app in separate browser contexts, with a server for each test
- * (e2e/test.ts). docs/testing.md explains the tags `@core`, `@slow` and `@alone`. Tests with neither of
- * the last two use Chromium's headless shell if it is installed, since it is faster.
+ * (e2e/test.ts). docs/testing.md explains the tags `@rest` and `@slow`. Tests that are not slow
+ * use Chromium's headless shell if it is installed, since it is faster.
  */
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from '@playwright/test';
@@ -15,20 +15,19 @@ delete process.env.NO_COLOR;
 
 const whole = { name: 'chromium', use: { launchOptions: wholeLaunch() } };
 const shell = shellLaunch();
-const tagged = /@slow|@alone/;
-const report = process.env.PEERLOOM_REPORT;
 
 export default defineConfig({
   testDir: 'e2e',
   testIgnore: ['screenshots/**', 'failover/**'],
   globalSetup: fileURLToPath(new URL('e2e/global-setup.ts', import.meta.url)),
-  outputDir: 'test-results',
-  workers: 1,
+  outputDir: 'test-results/e2e',
+  workers: '100%',
+  retries: 0,
   forbidOnly: process.env.CI !== undefined,
   // How long a test waits for what must come, not how fast it has to be: a busy machine is no fault of the app's.
   timeout: 300_000,
   expect: { timeout: 60_000 },
-  reporter: report === undefined ? 'line' : [['list'], ['json', { outputFile: report }]],
+  reporter: 'line',
   use: {
     browserName: 'chromium',
     // Every context is a new browser, and would install the whole app once more: a quarter of what opening a page costs. Specs about
@@ -36,12 +35,15 @@ export default defineConfig({
     serviceWorkers: 'block',
     // Shorter than a test's, so that a failure names the step that waited.
     actionTimeout: 150_000,
+    // Steps, the console, and a last picture of each page. DOM snapshots of every step cost too much: use `--trace on`.
+    trace: { mode: 'retain-on-failure', snapshots: false, screenshots: false },
+    screenshot: 'only-on-failure',
   },
   projects:
     shell === undefined
       ? [whole]
       : [
-          { ...whole, grep: tagged },
-          { name: 'shell', grepInvert: tagged, use: { launchOptions: shell } },
+          { ...whole, grep: /@slow/ },
+          { name: 'shell', grepInvert: /@slow/, use: { launchOptions: shell } },
         ],
 });

@@ -15,6 +15,7 @@ import { slimSimplePeer } from './scripts/build/slim-simple-peer.mjs';
 import { shellLaunch, wholeLaunch } from './scripts/chromium.mjs';
 import { LARGE_NURSERY } from './scripts/run.mjs';
 import { seededProperties } from './scripts/test/seeded-properties.ts';
+import { failuresDir, traceCommands } from './scripts/test/trace-commands.ts';
 import { createSignalingServer, type SignalingServer } from './signaling-server/server.ts';
 import { signalingPath } from './src/net/signaling.ts';
 import { allowedForms } from './vite.config.ts';
@@ -42,6 +43,9 @@ const COUNTING = [
   'src/crdt/tree/link-cut.test.ts',
 ];
 
+/** Browser tests share a page (src/app/testing/reset-page.ts). These need modules that no other file has used. */
+const OWN_PAGE = ['src/app/editor/composition-on-android.test.ts', 'src/ui/keys-first.test.ts'];
+
 const SIMULATION = ['src/sim/**/*.test.ts', 'scripts/sim/*.test.mjs'];
 const PLANTS = ['scripts/plants/*.test.mjs'];
 
@@ -49,6 +53,7 @@ const PLANTS = ['scripts/plants/*.test.mjs'];
 const tags = [
   { name: 'rest', description: 'Run by `npm run test:rest`, not by `npm test`.' },
   { name: 'slow', description: 'Run by `npm run test:slow`, not by `npm test`.', timeout: 1_800_000 },
+  { name: 'no-data', description: 'Stands in for tests whose conformance data is absent.' },
 ];
 
 const inNode = {
@@ -62,10 +67,30 @@ const inNode = {
   expect: { poll: { timeout: 60_000 } },
   execArgv: [LARGE_NURSERY],
   setupFiles: ['scripts/equal-bytes.mjs', 'scripts/test/job-failures.ts'],
-  // Some files wait more than they compute.
-  maxWorkers: availableParallelism() + 1,
+  maxWorkers: availableParallelism(),
   sequence: { groupOrder: 0 },
 };
+
+const inBrowser = () => ({
+  tags,
+  setupFiles: [
+    'scripts/test/job-failures.ts',
+    'scripts/test/trace-failures.ts',
+    'src/app/testing/reset-page.ts',
+  ],
+  attachmentsDir: 'test-results/attachments',
+  // Generous, because a busy machine is no failure.
+  testTimeout: 300_000,
+  expect: { poll: { timeout: 60_000 } },
+  browser: {
+    enabled: true,
+    headless: true,
+    provider: playwright({ launchOptions: shellLaunch() ?? wholeLaunch() }),
+    instances: [{ browser: 'chromium' as const }],
+    screenshotDirectory: failuresDir,
+    commands: traceCommands,
+  },
+});
 
 /**
  * The real signaling server behind the address that tests in the browser have, as in the app. Tests
@@ -97,27 +122,16 @@ function signaling(): Plugin {
   };
 }
 
-/**
- * Each test file loads the app anew, as hundreds of modules. Unless files are watched none of them
- * changes during a run, so the browser need not ask for it again.
- */
-const modulesKept: Plugin = {
-  name: 'peerloom-modules-kept',
-  apply: () => process.argv.some(arg => arg === 'run' || arg === '--run'),
-  configureServer(server) {
-    server.middlewares.use((request, response, next) => {
-      if (/^\/(?:src|node_modules)\//.test(request.url ?? '')) {
-        const setHeader = response.setHeader.bind(response);
-        response.setHeader = (name, value) =>
-          setHeader(name, name === 'Cache-Control' ? 'max-age=3600' : value);
-      }
-      next();
-    });
-  },
-};
-
 export default defineConfig({
   test: {
+    // The parts and tiers of a run transform the same modules.
+    experimental: { fsModuleCache: true },
+    coverage: {
+      include: ['{src,headless,signaling-server}/**/*.ts'],
+      exclude: ['**/*.{model,testing,d}.ts', '**/*-suite.ts', '**/testing/**'],
+      reporter: ['text-summary', 'html'],
+      reportOnFailure: true,
+    },
     projects: [
       {
         plugins: [seededProperties],
@@ -152,7 +166,7 @@ export default defineConfig({
         },
       },
       {
-        plugins: [signaling(), modulesKept, seededProperties],
+        plugins: [signaling(), seededProperties],
         resolve: { alias: { ...allowedForms, 'simple-peer/simplepeer.min.js': 'simple-peer/index.js' } },
         // Named here, since a package that Vite finds only while tests run makes it reload the page under them.
         optimizeDeps: {
@@ -217,22 +231,17 @@ export default defineConfig({
           ],
         },
         test: {
+          ...inBrowser(),
           name: 'browser',
-          tags,
+          isolate: false,
           sequence: { groupOrder: 1 },
           include: IN_BROWSER,
-          setupFiles: ['scripts/test/job-failures.ts'],
-          // How long is waited for what must come: the same for all, and long, since machines are busy at times.
-          testTimeout: 300_000,
-          expect: { poll: { timeout: 60_000 } },
-          browser: {
-            enabled: true,
-            headless: true,
-            provider: playwright({ launchOptions: shellLaunch() ?? wholeLaunch() }),
-            instances: [{ browser: 'chromium' }],
-            screenshotFailures: false,
-          },
+          exclude: OWN_PAGE,
         },
+      },
+      {
+        resolve: { alias: allowedForms },
+        test: { ...inBrowser(), name: 'browser-isolated', sequence: { groupOrder: 2 }, include: OWN_PAGE },
       },
     ],
   },

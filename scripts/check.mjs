@@ -30,7 +30,7 @@ const CHECKS = {
   format: () => run(binOf('oxfmt', 'oxfmt'), ['--check']),
 };
 
-export const CHECK_NAMES = Object.keys(CHECKS);
+const CHECK_NAMES = Object.keys(CHECKS);
 
 /** The three programs one after the other, so that a fault in each is told at once. */
 async function checkTypes() {
@@ -57,7 +57,7 @@ export async function runChecks(names = []) {
   if (unknown.length > 0) {
     throw new Error(`There is no check called ${unknown.join(', ')}; there are ${CHECK_NAMES.join(', ')}.`);
   }
-  const waiting = names.length > 0 ? [...names] : CHECK_NAMES;
+  const waiting = names.length > 0 ? [...names] : [...CHECK_NAMES];
   const results = [];
   const worker = async () => {
     for (let name = waiting.shift(); name !== undefined; name = waiting.shift()) {

@@ -12,7 +12,9 @@ try {
   await ensureInstalled();
   const given = process.argv.slice(2);
   const usual = ['src/', 'signaling-server/', '--tagsFilter=!slow'];
-  const args = ['run', '--project=!browser', ...(given.length > 0 ? given : usual)];
+  // The project `costs` counts steps with V8's coverage, so it cannot run under it.
+  const projects = ['core', 'simulation', 'plants', ...(given.includes('--coverage') ? [] : ['costs'])];
+  const args = ['run', ...projects.map(name => `--project=${name}`), ...(given.length > 0 ? given : usual)];
   const { code } = await run(binOf('vitest', 'vitest'), args, { shown: true });
   process.exitCode = code ?? 1;
 } catch (error) {

@@ -9,5 +9,5 @@ export const conformanceData = process.env.PEERLOOM_CONFORMANCE ?? '../shared/co
 export function describeWithData(name: string, suite: string, define: (folder: string) => void): void {
   const folder = join(conformanceData, suite);
   if (existsSync(folder)) describe(name, () => define(folder));
-  else test(name, ({ skip }) => skip(`no conformance data in ${conformanceData}`));
+  else test(name, { tags: 'no-data' }, ({ skip }) => skip(`no conformance data in ${conformanceData}`));
 }

@@ -1,5 +1,5 @@
 /**
- * Every kind of simulated world, on consecutive seeds from the run's seed, which in CI is the commit's.
+ * Every kind of simulated world, on consecutive seeds from the run's seed.
  * Named scenarios and fixed seeds are tests of `src/sim`; `npm run sim` does longer searches.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';

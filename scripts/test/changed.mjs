@@ -3,7 +3,9 @@
  * files, build them or start processes have no such imports, so they are listed here.
  */
 import { execFileSync } from 'node:child_process';
-import { ROOT } from '../run.mjs';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT, binOf, run } from '../run.mjs';
 
 /** A pattern of changed files, and the tests that depend on them without importing them. */
 export const DEPENDANTS = [
@@ -75,4 +77,24 @@ export function selectionFor(files, allSpecs) {
       /^src\/.*(?<!\.md)$|^package|\.config\.ts$|^scripts\/build\//.test(file),
     ),
   };
+}
+
+/** The specs that have changed since `base`, or that import a changed file. */
+async function changedSpecs(base) {
+  const args = ['test', `--only-changed=${base}`, '--list', '--pass-with-no-tests'];
+  const { ok, output } = await run(binOf('@playwright/test', 'playwright'), args);
+  if (!ok) throw new Error(output);
+  return [...new Set(output.match(/[\w-]+\.spec\.ts/g))].map(name => `e2e/${name}`);
+}
+
+/** @param {string} ref */
+export async function affectedSince(ref) {
+  const filesIn = (folder, ending) =>
+    readdirSync(join(ROOT, folder)).flatMap(name => (name.endsWith(ending) ? `${folder}/${name}` : []));
+  const { base, files } = changesSince(ref);
+  const { related, specs, touchesCode } = selectionFor(files, filesIn('e2e', '.spec.ts'));
+  // Planted bugs patch the text of the sources.
+  if (touchesCode) related.push(...filesIn('scripts/plants', '.test.mjs'));
+  if (files.some(file => file.startsWith('e2e/'))) specs.push(...(await changedSpecs(base)));
+  return { related, specs };
 }

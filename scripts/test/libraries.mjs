@@ -4,15 +4,10 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { ROOT, run } from '../run.mjs';
 
-/** Tells the runners that this process starts later that dist-lib/ and dist-node/ are current. */
-export function reuseLibraries() {
-  process.env['PEERLOOM_LIBRARIES'] = join(ROOT, 'dist-lib');
-}
-
 /** Builds them for the runners that this process starts later. */
 export async function shareLibraries() {
   const { ok, output } = await run(join(ROOT, 'scripts', 'build-package.mjs'), ['libraries']);
-  if (ok) reuseLibraries();
+  if (ok) process.env['PEERLOOM_LIBRARIES'] = join(ROOT, 'dist-lib');
   return { name: 'libraries', state: ok ? 'passed' : 'failed', detail: output };
 }
 

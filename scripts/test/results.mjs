@@ -1,22 +1,44 @@
 /**
- * Counts and prints test results.
+ * Reads the JSON reports of Vitest and Playwright into one list.
  * @typedef {object} Result
  * @property {string} name
- * @property {'passed' | 'failed' | 'skipped' | 'unselected'} state `unselected`: in another tier or shard
- * @property {string} [detail] the error of a failed test, or the reason for a skipped one
- * @property {import('./tiers.mjs').Tier} [tier] absent for checks and builds, which belong to `core`
- * @property {string} [file]
- * @property {string[]} [titles] in Vitest: of its groups, then its own
- * @property {string} [part]
- * @property {number} [durationMs]
- * @property {boolean} [isHung] such a result stands for a whole file
+ * @property {'passed' | 'failed' | 'skipped'} state
+ * @property {string} [detail] the error of a failed test
+ * @property {readonly string[]} [tags]
  */
+import { relative, sep } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { inSeconds } from '../run.mjs';
-import { TIERS } from './tiers.mjs';
+import { ROOT } from '../run.mjs';
 
 const DETAIL_CHARS_MAX = 1_500;
-const LONGEST_TESTS_MAX = 20;
+
+/** @returns {Result[]} with the tests of other tiers, which Vitest lists as skipped */
+export function fromVitest({ testResults }) {
+  return testResults.flatMap(({ name: path, message, assertionResults }) => {
+    const file = relative(ROOT, path).replaceAll(sep, '/');
+    const tests = assertionResults.map(({ ancestorTitles, title, status, failureMessages, tags }) => ({
+      name: `${file} ${[...ancestorTitles, title].join(' > ')}`,
+      state: status === 'passed' || status === 'failed' ? status : 'skipped',
+      detail: failureMessages.join('\n'),
+      tags,
+    }));
+    // A file that does not load fails no test of its own.
+    return message ? [{ name: file, state: 'failed', detail: message }, ...tests] : tests;
+  });
+}
+
+/** @returns {Result[]} */
+export function fromPlaywright({ suites = [], specs = [] }, titles = []) {
+  const own = specs.flatMap(({ title, tags, tests }) =>
+    tests.map(({ status, results }) => ({
+      name: `e2e/${[...titles, title].filter(Boolean).join(' › ')}`,
+      state: { expected: 'passed', skipped: 'skipped' }[status] ?? 'failed',
+      detail: results[0]?.error?.message,
+      tags,
+    })),
+  );
+  return [...own, ...suites.flatMap(suite => fromPlaywright(suite, [...titles, suite.title]))];
+}
 
 /** @param {readonly Result[]} results */
 export function countLine(results) {
@@ -26,14 +48,13 @@ export function countLine(results) {
 }
 
 /**
- * Adds a failure if a runner found no test, or exited with an error that no failed test explains.
+ * Adds a failure if a runner exited with an error that no failed test explains, such as an uncaught one.
  * @param {readonly Result[]} results
  */
 export function checkedAgainst(exit, runner, results) {
-  const failure = detail => [...results, { name: runner, state: 'failed', detail }];
-  if (results.length === 0) return failure('It ran no test.');
   if (exit.ok || results.some(({ state }) => state === 'failed')) return results;
-  return failure(`It ended with status ${exit.code} although no test failed.`);
+  const detail = `It ended with status ${exit.code} although no test failed.`;
+  return [...results, { name: runner, state: 'failed', detail }];
 }
 
 /**
@@ -41,49 +62,12 @@ export function checkedAgainst(exit, runner, results) {
  * @param {Result} result
  */
 export function strictly(result) {
-  if (result.state !== 'skipped' || result.detail?.startsWith('no conformance data')) return result;
-  return { ...result, state: 'failed', detail: `Skipped, which --strict does not allow: ${result.detail}` };
+  if (result.state !== 'skipped' || result.tags?.includes('no-data')) return result;
+  return { ...result, state: 'failed', detail: 'It was skipped, which --strict does not allow.' };
 }
 
 /** @param {Result} result */
 export function describeFailure({ name, detail = '' }) {
   const text = stripVTControlCharacters(detail).trimEnd().slice(0, DETAIL_CHARS_MAX);
   return `${name}\n${text.replace(/^(?=.)/gm, '    ')}`;
-}
-
-/**
- * One line for each reason, with the files that it applies to.
- * @param {readonly Result[]} results
- */
-export function skipLines(results) {
-  const skipped = results.filter(({ state }) => state === 'skipped');
-  return [...new Set(skipped.map(({ detail }) => detail))].map(reason => {
-    const names = skipped.filter(({ detail }) => detail === reason).map(({ name }) => name);
-    const files = [...new Set(names.map(name => name.split(/[ :]/)[0]))].join(', ');
-    return `${String(names.length).padStart(5)}  ${reason} (${files})`;
-  });
-}
-
-/**
- * How many of the tests that were found each tier has, whether or not they ran.
- * @param {readonly Result[]} results
- */
-export function tierLines(results) {
-  return Object.entries(TIERS).map(([name, { command }]) => {
-    const { length } = results.filter(({ tier = 'core' }) => tier === name);
-    return `${String(length).padStart(5)}  ${command}`;
-  });
-}
-
-/**
- * The longest of the tests that took a second or more.
- * @param {readonly Result[]} results
- */
-export function longestLines(results) {
-  return results
-    .map(({ name, durationMs = 0 }) => ({ name, seconds: durationMs / 1000 }))
-    .filter(({ seconds }) => seconds >= 1)
-    .sort((a, b) => b.seconds - a.seconds)
-    .slice(0, LONGEST_TESTS_MAX)
-    .map(({ name, seconds }) => `${inSeconds(seconds).padStart(9)}  ${name.slice(0, 140)}`);
 }

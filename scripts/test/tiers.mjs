@@ -1,57 +1,22 @@
 /**
- * Every test is in exactly one tier, which follows from its tags (docs/testing.md).
- * @typedef {'core' | 'rest' | 'slow'} Tier
+ * Every test is in exactly one tier. In both runners the tags `rest` and `slow` name it, a test with
+ * both is slow, and one with neither is in `npm test` (docs/testing.md).
  */
 
-/** `filter` selects a tier's tests in Vitest. */
+/** The arguments that select each tier. */
 export const TIERS = {
-  core: { command: 'npm test', filter: '!rest && !slow' },
-  rest: { command: 'npm run test:rest', filter: 'rest && !slow' },
-  slow: { command: 'npm run test:slow', filter: 'slow' },
+  core: { vitest: ['--tagsFilter=!rest && !slow'], playwright: ['--grep-invert=@rest|@slow'] },
+  rest: { vitest: ['--tagsFilter=rest && !slow'], playwright: ['--grep=@rest', '--grep-invert=@slow'] },
+  slow: { vitest: ['--tagsFilter=slow'], playwright: ['--grep=@slow'] },
+  ci: { vitest: ['--tagsFilter=!slow'], playwright: ['--grep-invert=@slow'] },
+  all: { vitest: [], playwright: [] },
 };
 
 /**
- * Most of Vitest's tests are cheap, so the expensive ones are tagged.
- * @param {readonly string[]} tags
- * @returns {Tier}
+ * @param {keyof typeof TIERS} selection a tier, `ci` for the first two, or `all`
+ * @param {readonly string[]} tags of a test, without Playwright's `@`
  */
-export function tierInVitest(tags) {
-  if (tags.includes('slow')) return 'slow';
-  return tags.includes('rest') ? 'rest' : 'core';
-}
-
-/**
- * Every end-to-end test is expensive, so those of `npm test` are tagged.
- * @param {readonly string[]} tags without their `@`
- * @returns {Tier}
- */
-export function tierInPlaywright(tags) {
-  if (tags.includes('slow')) return 'slow';
-  return tags.includes('core') ? 'core' : 'rest';
-}
-
-/**
- * Reads `I/N`, or `commit/N`, where `seed` chooses the index.
- * @param {string} text
- * @param {number} seed
- */
-export function parseShard(text, seed) {
-  const [, first, second] = /^(\d+|commit)\/(\d+)$/.exec(text) ?? [];
-  const count = Number(second);
-  const index = first === 'commit' ? (seed % count) + 1 : Number(first);
-  if (!(index >= 1 && index <= count))
-    throw new Error(`--shard takes I/N with 1 ≤ I ≤ N, such as 2/4, or commit/N; got "${text}".`);
-  return { index, count };
-}
-
-/**
- * Every `count`th test by name. Tests of one file tend to cost the same, so this gives more even
- * shards than whole files or consecutive tests do.
- * @template {{ name: string }} Test
- * @param {readonly Test[]} tests
- */
-export function shardOf(tests, { index, count } = { index: 1, count: 1 }) {
-  return tests
-    .toSorted((a, b) => a.name.localeCompare(b.name, 'en'))
-    .filter((_, at) => at % count === index - 1);
+export function selects(selection, tags) {
+  const tier = ['slow', 'rest'].find(tag => tags.includes(tag)) ?? 'core';
+  return selection === tier || selection === 'all' || (selection === 'ci' && tier !== 'slow');
 }

@@ -104,7 +104,10 @@ test('one writes on at the place that one has read', async () => {
   await eventually(() => expect(element.isRead).toBe(true));
   await element.updateComplete;
   const read = reader(element).querySelectorAll('p')[200]!;
-  expect(Math.abs(read.getBoundingClientRect().top - element.getBoundingClientRect().top)).toBeLessThan(60);
+  // The reading view starts at a whole paragraph, so the line moves by less than one.
+  const { top } = read.getBoundingClientRect();
+  const paragraphHeight = top - read.previousElementSibling!.getBoundingClientRect().top;
+  expect(Math.abs(top - caret.top)).toBeLessThan(paragraphHeight);
 });
 
 test('what others write appears when they pause, and only in its own paragraph', async () => {

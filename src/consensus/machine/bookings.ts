@@ -54,6 +54,8 @@ export class Bookings {
   readonly #wishes = new Map<string, Wish>();
   /** Reserved wishes. */
   readonly #reserved = new Set<string>();
+  /** The wish of each change, in order. It only grows, by at most three entries a wish. It is not stored. */
+  readonly changed: string[] = [];
 
   get mayExpire(): boolean {
     return this.#reserved.size > 0;
@@ -100,6 +102,12 @@ export class Bookings {
   *decisions(): Iterable<Decision> {
     for (const [wish, { resource, state }] of this.#wishes)
       if (state.type !== 'reserved') yield { wish, resource, state };
+  }
+  decision(wish: string): Decision | undefined {
+    const known = this.#wishes.get(wish);
+    return known && known.state.type !== 'reserved'
+      ? { wish, resource: known.resource, state: known.state }
+      : undefined;
   }
   /** Takes over an outcome from another group. A place that is owned by now makes it `taken`. */
   inherit({ wish, resource, state }: Decision): void {
@@ -161,6 +169,7 @@ export class Bookings {
   }
   #decide(wish: string, resource: string, place: number, state: WishState, endsMs = 0): Result {
     this.#wishes.set(wish, { resource, place, state, endsMs });
+    this.changed.push(wish);
     if (state.type === 'reserved') this.#reserved.add(wish);
     else this.#reserved.delete(wish);
     return told(state);

@@ -127,6 +127,14 @@ export class Machine {
   decisions(): Iterable<Decision> {
     return this.#bookings.decisions();
   }
+  /** @internal */
+  decision(wish: string): Decision | undefined {
+    return this.#bookings.decision(wish);
+  }
+  /** @internal Append-only, so a reader can continue where it stopped. */
+  get changedWishes(): readonly string[] {
+    return this.#bookings.changed;
+  }
   /** Compacts the store outside the log, so it is only for the first state of an epoch. */
   dropRevisions(): void {
     this.#revisions.compact(this.revision);

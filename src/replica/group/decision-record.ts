@@ -77,13 +77,18 @@ export class DecisionRecord {
   readonly #outranked = new Map<string, Entry>();
   /** The siblings of the deciders' register, the latest last. */
   #allDeciders: readonly Deciders[] = [];
+  #latestEntry: Entry | undefined;
   #latest: Position | undefined;
   #lock: unknown;
   /** By `locksHash`. A later lock ranks higher, and an unknown one as 1. */
   #lockRanks = new Map<string, number>();
   #conflicts: readonly Conflict[] | undefined;
   /** The member's state for which `#later` and `#isComplete` hold. */
-  #state: { readonly machine: unknown; readonly index: number | undefined } | undefined;
+  #state:
+    | { readonly machine: unknown; readonly index: number | undefined; readonly changes: number }
+    | undefined;
+  /** Exactly the wishes whose entry is not this member's decision. Only they can need a write or cause a conflict. */
+  readonly #differing = new Set<string>();
   readonly #later = new Map<string, Later>();
   /** The record lacks nothing that this member knows. */
   #isComplete = false;
@@ -123,9 +128,10 @@ export class DecisionRecord {
     if (later !== undefined) return later;
     // The state of an epoch that has ended hides no entry.
     const isSuperseded = this.laterEpoch() !== undefined;
-    const entries = [...(this.#byResource.get(resource)?.values() ?? [])]
-      .filter(entry => isSuperseded || this.#isLater(entry))
-      .sort(this.#compare);
+    const own = isSuperseded ? undefined : this.#position;
+    const isLater = (entry: Position): boolean => own === undefined || this.#compare(entry, own) > 0;
+    const candidates = this.#latest && isLater(this.#latest) ? this.#byResource.get(resource) : undefined;
+    const entries = [...(candidates?.values() ?? [])].filter(isLater).sort(this.#compare);
     const confirmed = entries.filter(({ state }) => state.type === 'confirmed');
     later = {
       wishes: new Set(entries.map(({ wish }) => wish)),
@@ -147,18 +153,20 @@ export class DecisionRecord {
     this.#read();
     if (this.#conflicts !== undefined) return this.#conflicts;
     const machine = this.#host.replica.group?.machine;
-    const recorded = [...this.#entries.values(), ...this.#outranked.values()].flatMap(
+    const entries = [...this.#differing].flatMap(wish => this.#entries.get(wish) ?? []);
+    const displaced = entries.flatMap(
+      ({ resource, state }) => machine?.decision(machine.owner(resource, placeIn(state)) ?? '') ?? [],
+    );
+    const confirmed = [...entries, ...this.#outranked.values(), ...displaced].flatMap(
       ({ wish, resource, state }) =>
         state.type === 'confirmed' ? { wish, resource, place: state.place } : [],
     );
-    return (this.#conflicts = [...recorded, ...(machine?.confirmed() ?? [])].flatMap(
-      ({ wish, resource, place }) => {
-        const owner = this.#laterOf(resource).owners.get(place) ?? machine?.owner(resource, place) ?? wish;
-        const isLost =
-          owner !== wish && ((this.wish(wish) ?? machine?.wish(wish))?.type ?? 'taken') === 'taken';
-        return isLost ? { wish, resource, place, owner } : [];
-      },
-    ));
+    return (this.#conflicts = confirmed.flatMap(({ wish, resource, place }) => {
+      const owner = this.#laterOf(resource).owners.get(place) ?? machine?.owner(resource, place) ?? wish;
+      const isLost =
+        owner !== wish && ((this.wish(wish) ?? machine?.wish(wish))?.type ?? 'taken') === 'taken';
+      return isLost ? { wish, resource, place, owner } : [];
+    }));
   }
 
   /** The latest recorded epoch, if it outranks this member's own. */
@@ -256,7 +264,8 @@ export class DecisionRecord {
     const [machine, own] = [group?.machine, this.#position];
     if (group === undefined || machine === undefined || own === undefined) return undefined;
     if (this.#isComplete) return undefined;
-    const missing = [...machine.decisions()].filter(({ wish, resource, state }) => {
+    const decisions = [...this.#differing].flatMap(wish => machine.decision(wish) ?? []);
+    const missing = decisions.filter(({ wish, resource, state }) => {
       if (Math.max(wish.length, resource.length) > nameLengthMax) return false;
       const entry = this.#entries.get(wish);
       return entry === undefined || (!isSame(entry.state, state) && this.#compare(entry, own) < 0);
@@ -326,12 +335,20 @@ export class DecisionRecord {
     }
     const machine = replica.group?.machine;
     if (this.#stale.size > 0 || this.#state?.machine !== machine || this.#state?.index !== machine?.index) {
-      this.#state = { machine, index: machine?.index };
+      const changed = machine?.changedWishes ?? [];
+      const wishes =
+        this.#state?.machine === machine
+          ? changed.slice(this.#state?.changes)
+          : [...this.#differing, ...this.#entries.keys(), ...changed];
+      for (const wish of wishes) this.#compareWithMember(wish);
+      this.#state = { machine, index: machine?.index, changes: changed.length };
       this.#later.clear();
       this.#conflicts = undefined;
       this.#isComplete = false;
     }
-    if (this.#stale.size === 0) return;
+    if (this.#stale.size > 0) this.#readStale(document);
+  }
+  #readStale(document: Document): void {
     for (const wish of this.#stale) {
       const previous = this.#entries.get(wish);
       this.#byResource.get(previous?.resource ?? '')?.delete(wish);
@@ -348,15 +365,28 @@ export class DecisionRecord {
       const alike = this.#byResource.get(entry.resource) ?? new Map<string, Entry>();
       this.#byResource.set(entry.resource, alike.set(wish, entry));
     }
+    for (const wish of this.#stale) this.#compareWithMember(wish);
+    if (this.#stale.has(this.#latestEntry?.wish ?? '')) this.#latestEntry = undefined;
+    for (const wish of this.#latestEntry ? this.#stale : this.#entries.keys())
+      this.#latestEntry = this.#laterOfTwo(this.#latestEntry, this.#entries.get(wish));
     this.#stale.clear();
     this.#allDeciders = document.root
       .mvRegister(decidersKey)
       .values()
       .flatMap(value => decodeDeciders(value) ?? [])
       .sort(this.#compare);
-    this.#latest = this.#allDeciders.at(-1);
-    for (const entry of this.#entries.values())
-      if (this.#latest === undefined || this.#compare(entry, this.#latest) > 0) this.#latest = entry;
+    this.#latest = this.#laterOfTwo<Position>(this.#allDeciders.at(-1), this.#latestEntry);
+  }
+  #laterOfTwo<T extends Position>(a: T | undefined, b: T | undefined): T | undefined {
+    return a === undefined || (b !== undefined && this.#compare(b, a) > 0) ? b : a;
+  }
+  #compareWithMember(wish: string): void {
+    const entry = this.#entries.get(wish);
+    const own = this.#host.replica.group?.machine?.decision(wish);
+    const agrees =
+      entry && own ? entry.resource === own.resource && isSame(entry.state, own.state) : entry === own;
+    if (agrees) this.#differing.delete(wish);
+    else this.#differing.add(wish);
   }
 }
 

@@ -243,6 +243,18 @@ export class EngineDriver<Change, E extends Engine<Change>, Own = never> {
     const request = this.#requests.ask(command);
     return { request, effects: this.work() };
   }
+  /**
+   * On a leader, appends valid `commands` to the log now or never. Undefined while other requests of this
+   * member are unanswered, since those could come first.
+   * @internal
+   */
+  requestOnce(commands: readonly Command[]): readonly EngineDriverEffect<Change, Own>[] | undefined {
+    if (!this.engine.isLeader || !this.#requests.isIdle) return undefined;
+    for (const command of commands) this.#requests.ask(command);
+    const effects = this.work();
+    this.#requests.stopRetrying();
+    return effects;
+  }
   read(): {
     readonly read: number | undefined;
     readonly effects: readonly EngineDriverEffect<Change, Own>[];

@@ -11,7 +11,7 @@ import type { ReplyEffect } from './effects.ts';
 
 interface Pending {
   readonly request: number;
-  readonly command: Command;
+  command: Command;
   proposedAtMs: number;
   /** How often it was proposed under this leader. */
   proposals: number;
@@ -61,6 +61,11 @@ export class Requests {
     if (decodeEntry(bytes).ok) return undefined;
     const result = refused(bytes.length > commandBytesMax ? 'too-large' : 'malformed');
     return { type: 'answered', request: ++this.#requests, outcome: { ok: true, result } };
+  }
+  /** Turns every later proposal of the unanswered requests into a no-op, which still uses up their sequence numbers. */
+  stopRetrying(): void {
+    for (const pending of [...this.#inFlight.values(), ...this.#waiting])
+      pending.command = { type: 'nothing' };
   }
   get isIdle(): boolean {
     return this.#inFlight.size + this.#waiting.length === 0;

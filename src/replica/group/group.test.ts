@@ -250,26 +250,19 @@ test('[AGREE20] a hold is over when its time of day is, though nobody decided me
   expect(bo.client.heldUntilMs('held')).toBeUndefined();
 });
 
-test('[AGREE20] a hold is over when its time of day is, though nobody decided meanwhile', async () => {
-  const world = new Groups();
-  const [ana, bo] = [await world.add({ isFounder: true }), await world.add()];
-  world.until(() => bo.group.view().decides);
-  bo.client.book('held', { ...slot, ttlMs: 60_000 }, () => undefined);
-  world.until(() => bo.client.heldUntilMs('held') !== undefined);
-  const untilMs = bo.client.heldUntilMs('held')!;
-  expect(Math.abs(untilMs - world.nowMs - 60_000)).toBeLessThan(2000);
-  expect(ana.group.machine!.confirmed()).toEqual([]);
+test('[AGREE20] a clock that jumps ahead does not cancel a hold whose confirmation is in the log', async () => {
+  const { world, tabs } = await five();
+  grown(world, tabs);
+  const leader = tabs.find(tab => tab.group.view().role === 'leader')!;
+  leader.client.book('held', { ...slot, ttlMs: 60_000 }, () => undefined);
+  world.until(() => leader.client.heldUntilMs('held') !== undefined);
+  world.split(leader);
+  leader.client.confirm('held', () => undefined);
+  leader.clockOffsetMs = 86_400_000;
+  world.pass(300);
+  world.heal();
   world.pass(10_000);
-  ana.kill();
-  world.pass(untilMs - world.nowMs + 1000);
-  expect(stateOf(bo, 'held')).toBe('reserved');
-  await ana.open();
-  world.until(() => stateOf(bo, 'held') === 'cancelled');
-  // By the machine's time it had most of a minute left.
-  expect(world.nowMs - untilMs).toBeLessThan(15_000);
-  const booked = book(ana, 'w');
-  world.until(() => booked.answer !== undefined && stateOf(bo, 'w') === 'confirmed');
-  expect(bo.client.heldUntilMs('held')).toBeUndefined();
+  expect(stateOf(leader, 'held')).toBe('confirmed');
 });
 
 test('[AGREE26] a takeover on a full disk deposes nobody', async () => {

@@ -86,6 +86,7 @@ export class Tab {
   client!: GroupClient;
   isUp = false;
   diskFails = false;
+  clockOffsetMs = 0;
   signMs = 2;
   #effects: Effect[] = [];
   #tokens = 0;
@@ -122,7 +123,7 @@ export class Tab {
     const { isFounder = false, traits, seat = 0, isOriginal = false } = this.options;
     const { world } = this;
     const host: GroupHost = {
-      clock: { monotonicMs: () => world.nowMs, wallMs: () => world.nowMs },
+      clock: { monotonicMs: () => world.nowMs, wallMs: () => world.nowMs + this.clockOffsetMs },
       crypto,
       spaceId,
       replicaId: this.replicaId,

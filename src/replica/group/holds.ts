@@ -48,10 +48,18 @@ export function heldUntilMs(machine: Machine, wish: string): number | undefined 
   return machine.reservedForMs(wish) === undefined ? undefined : holdsOf(machine).get(wish);
 }
 
+/**
+ * `cancel` also ends a confirmed booking. So it must directly follow, in the log, the state in which
+ * these are still holds: no entry may be unapplied, and it is never retried.
+ */
+function cancelHolds(driver: Driver, wishes: readonly string[]): readonly DriverEffect[] {
+  if (wishes.length === 0 || driver.machine.index !== driver.status().lastIndex) return [];
+  return driver.requestOnce(wishes.map(wish => ({ type: 'cancel', wish }))) ?? [];
+}
+
 /** What the leader does about them. */
 export class Holds {
   #wroteMs = -Infinity;
-  readonly #cancelledMs = new Map<string, number>();
 
   lead(nowMs: number, wallMs: number, driver: Driver): readonly DriverEffect[] {
     const { machine } = driver;
@@ -64,18 +72,12 @@ export class Holds {
       if (bytes > holdsBytesMax) break;
       holds.set(wish, written.get(wish) ?? Math.floor(wallMs) + (machine.reservedForMs(wish) ?? 0));
     }
-    const effects: DriverEffect[] = [];
+    const overdue = [...holds].flatMap(([wish, untilMs]) => (untilMs + graceMs <= wallMs ? wish : []));
+    const effects = [...cancelHolds(driver, overdue)];
     const isSame = holds.size === written.size && [...holds.keys()].every(wish => written.has(wish));
     if (!isSame && nowMs - this.#wroteMs >= askAgainMs) {
       this.#wroteMs = nowMs;
       effects.push(...driver.request(put(key, encode(holds))).effects);
-    }
-    for (const wish of this.#cancelledMs.keys()) if (!holds.has(wish)) this.#cancelledMs.delete(wish);
-    for (const [wish, untilMs] of holds) {
-      if (untilMs + graceMs > wallMs || nowMs - (this.#cancelledMs.get(wish) ?? -Infinity) < askAgainMs)
-        continue;
-      this.#cancelledMs.set(wish, nowMs);
-      effects.push(...driver.request({ type: 'cancel', wish }).effects);
     }
     return effects;
   }

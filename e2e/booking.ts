@@ -60,6 +60,14 @@ export class Booker {
     await field.fill(title);
     await field.press('Enter');
   }
+  async allowOfflineSignUp(): Promise<void> {
+    await this.page.locator('ws-bookings .top ws-menu').getByRole('button').click();
+    await this.page.getByRole('menuitem', { name: 'Offline sign-up…' }).click();
+    const box = this.page.getByRole('checkbox', { name: 'Allow offline sign-up' });
+    await expect(box).not.toBeChecked();
+    await box.check();
+    await this.page.getByRole('button', { name: 'Save', exact: true }).click();
+  }
   async book(title: string): Promise<void> {
     await this.page.getByRole('button', { name: `Book ${title}` }).click();
   }

@@ -226,6 +226,7 @@ test('a ticket that a device has in hand is certain at once while nobody else is
   const [ana, bo] = (await bookers(browser, server.url, ['Ana', 'Bo'], { voters: 1 })) as [Booker, Booker];
   await ana.page.getByRole('combobox', { name: 'How it is booked' }).selectOption('tickets');
   await ana.offer('Lantern');
+  await ana.allowOfflineSignUp();
   // Each has one ready for itself.
   for (const one of [ana, bo])
     await expect(one.bookable('Lantern').locator('.left')).toHaveText('11 of 12 left, 1 on other devices');
@@ -251,4 +252,31 @@ test('a guest on a phone comes to the sheet, not to an empty page, and books und
   await phone.getByRole('textbox', { name: 'Book under the name' }).fill('Bo');
   await phone.getByRole('button', { name: 'Book Monday' }).click();
   await expect(ana.bookable('Monday').locator('.owner')).toHaveText(/Bo$/);
+});
+
+test('[BOOK4] the last place waits for the device that holds it, until the organiser releases it', async ({
+  browser,
+  server,
+}) => {
+  const [ana, bo] = (await bookers(browser, server.url, ['Ana', 'Bo'], { voters: 1 })) as [Booker, Booker];
+  await ana.page.getByRole('combobox', { name: 'How it is booked' }).selectOption('tickets');
+  await ana.offer('Lantern');
+  await ana.allowOfflineSignUp();
+  for (const one of [ana, bo])
+    await expect(one.bookable('Lantern').locator('.left')).toHaveText('11 of 12 left, 1 on other devices');
+  await bo.writer.switchNetwork(false);
+  const signUp = ({ page }: Booker) => page.getByRole('button', { name: 'Sign up: Lantern' }).click();
+  await signUp(bo);
+  await expect(bo.wish('Lantern')).toHaveText(/Confirmed/);
+  for (let n = 0; n < 12; n++) await signUp(ana);
+  const confirmed = ana.wish('Lantern').filter({ hasText: 'Confirmed' });
+  await expect(confirmed).toHaveCount(11);
+  await expect(ana.wish('Lantern').last()).toHaveText(/set aside for offline sign-up by Bo/);
+  await ana.page.getByRole('button', { name: 'Lantern: more' }).click();
+  await ana.page.getByRole('menuitem', { name: 'Release places set aside…' }).click();
+  await expect(ana.page.getByRole('dialog')).toContainText('may have been used offline');
+  await ana.page.getByRole('button', { name: 'Release', exact: true }).click();
+  await expect(confirmed).toHaveCount(12);
+  await bo.writer.switchNetwork(true);
+  await expect(bo.wish('Lantern')).toHaveText('No longer confirmed');
 });

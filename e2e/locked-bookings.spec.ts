@@ -49,6 +49,7 @@ test('the ticket that a removed device had in hand goes back on sale @slow', asy
   const [ana, eli] = (await bookers(browser, server.url, ['Ana', 'Eli'], { voters: 1 })) as [Booker, Booker];
   await ana.page.getByRole('combobox', { name: 'How it is booked' }).selectOption('tickets');
   await ana.offer('Lantern');
+  await ana.allowOfflineSignUp();
   const left = ana.bookable('Lantern').locator('.left');
   await expect(left).toHaveText('11 of 12 left, 1 on other devices');
   await lockWithout(ana.writer, [eli.writer]);

@@ -7,6 +7,7 @@
 import { parseArgs } from 'node:util';
 import { conclude, targetOf, warnWhenBusy, type Target, type Row } from '../report.ts';
 import { buildApp } from '../bundle.ts';
+import { bookings, bookingsTarget } from './bookings.ts';
 import { cluster, clusterTarget } from './cluster.ts';
 import { day } from './day.ts';
 import { documents } from './documents.ts';
@@ -22,7 +23,7 @@ const { values } = parseArgs({
   options: {
     json: { type: 'boolean', default: false },
     small: { type: 'boolean', default: false },
-    only: { type: 'string', default: 'logs,opening,store,cluster,documents,sheets,intake,day' },
+    only: { type: 'string', default: 'logs,opening,store,cluster,bookings,documents,sheets,intake,day' },
   },
 });
 
@@ -51,6 +52,7 @@ const parts: Readonly<Record<string, () => Promise<Row[]> | Row[]>> = {
     ),
   store: () => store({ keys: sized(5000, 50_000), sagas: sized(200, 2000) }),
   cluster: () => cluster(sized(1000, 10_000)),
+  bookings: () => bookings(sized(20, 200), sized(100, 1000)),
   documents: () => documents(sized(20, 200, 2000)),
   sheets: () =>
     sheets({
@@ -68,7 +70,8 @@ async function main(): Promise<void> {
   if (unknown.length > 0)
     throw new Error(`There is no part ${unknown.join(', ')}; there are ${Object.keys(parts).join(', ')}.`);
   warnWhenBusy();
-  if (asked.some(name => !['opening', 'store', 'cluster', 'day'].includes(name))) await buildApp();
+  if (asked.some(name => !['opening', 'store', 'cluster', 'bookings', 'day'].includes(name)))
+    await buildApp();
   const rows: Row[] = [];
   for (const name of asked) rows.push(...((await parts[name]?.()) ?? []));
   conclude({ suite: 'growth', rows, targets: targetsOf(rows) }, values.json);
@@ -97,7 +100,7 @@ function targetsOf(rows: readonly Row[]): Target[] {
         limit: keyMsMost,
         holds: row.median <= keyMsMost,
       });
-    targets.push(clusterTarget(name, row, before));
+    targets.push(clusterTarget(name, row, before), bookingsTarget(name, row, before));
     steps.set(kind, row);
     if (least === undefined) first.set(kind, row);
   }

@@ -32,6 +32,8 @@ export function writeAnswer(document: Document, wish: string, answer: Answer, gr
   document.map('answers').set(wish, [epochOf(group), answer.type, place]);
 }
 
+export const hasAnswer = (document: Document, wish: string): boolean => document.map('answers').has(wish);
+
 export function readAnswer(document: Document, wish: string, group: Epoch): Answer | undefined {
   const value = document.map('answers').get(wish);
   const [epoch, type, place] = Array.isArray(value) ? (value as readonly Value[]) : [];

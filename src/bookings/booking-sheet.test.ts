@@ -167,6 +167,8 @@ const wish = {
   who: 'Ana',
   colour: 1,
   wallMs: undefined,
+  turn: undefined,
+  waitsForTickets: false,
   isHeld: false,
   isWanted: false,
   isWithdrawn: false,

@@ -55,6 +55,10 @@ export interface Wish {
   readonly colour: number;
   /** When, by its author's clock; undefined where it does not say. */
   readonly wallMs: number | undefined;
+  /** Replaces `wallMs` in the order of requests, if its author knew an undecided one with a later time (BOOK1). */
+  readonly turn: number | undefined;
+  /** If only held tickets are left, it waits instead of being refused (BOOK4). */
+  readonly waitsForTickets: boolean;
   /** Held for a while, until it is wanted. */
   readonly isHeld: boolean;
   /** What was held is to be had for good. */
@@ -101,22 +105,28 @@ export function readBookings(document: Document, documentId: DocumentId, group?:
 }
 
 /** With all duplicates, in the stored order. */
-export function readSlots(document: Document, documentId: DocumentId): BookingSheet {
+export function readSlots(
+  document: Document,
+  documentId: DocumentId,
+  wishes = readWishes(document, documentId),
+): BookingSheet {
   const tree = nodes(document);
   const bookables = tree
     .children()
     .flatMap(id => (tree.get(id, 'isPool') === true ? tree.children(id) : [id]))
     .map(id => readBookable(document, documentId, id));
   const deleted = readDeleted(document, documentId);
+  return { bookables, deleted, wishes: wishes.map(poolResolver([...bookables, ...deleted])) };
+}
+
+/** Returns a function that turns a request for a seat of a pool into one for that seat's slot. */
+export function poolResolver(slots: readonly Bookable[]): (wish: Wish) => Wish {
   const seatOf = ({ resource, place }: Pick<Wish, 'resource' | 'place'>) => `${resource} ${String(place)}`;
-  const pooled = new Map(
-    [...bookables, ...deleted].flatMap(({ pool, resource }) => (pool ? [[seatOf(pool), resource]] : [])),
-  );
-  const wishes = readWishes(document, documentId).map(wish => {
+  const pooled = new Map(slots.flatMap(({ pool, resource }) => (pool ? [[seatOf(pool), resource]] : [])));
+  return wish => {
     const resource = pooled.get(seatOf(wish));
     return resource === undefined ? wish : { ...wish, resource, place: 1 };
-  });
-  return { bookables, deleted, wishes };
+  };
 }
 
 export const largest = (slots: readonly Bookable[]): Bookable =>
@@ -190,11 +200,15 @@ function readBookable(document: Document, documentId: DocumentId, id: OpId): Boo
   };
 }
 
-/** Also of things that were deleted since. */
-export function readWishes(document: Document, documentId: DocumentId): readonly Wish[] {
+/** Also those for deleted slots. `parts` has only requests that are among `names`. */
+export function readWishes(
+  document: Document,
+  documentId: DocumentId,
+  names: readonly string[] = document.map('wishes').keys(),
+): readonly Wish[] {
   const wishes = document.map('wishes');
   const joint = new Map<string, string[]>();
-  return wishes.keys().flatMap((name): Wish[] => {
+  return names.flatMap((name): Wish[] => {
     const deviceId = deviceOf(name);
     const entry = wishes.map(name);
     const key = entry.get('for');
@@ -219,6 +233,8 @@ export function readWishes(document: Document, documentId: DocumentId): readonly
         who,
         colour,
         wallMs: wallMsOf(entry.get('at')),
+        turn: wallMsOf(entry.get('turn')),
+        waitsForTickets: entry.get('waits') === true,
         isHeld: entry.get('held') === true,
         isWanted: entry.get('wanted') === true,
         isWithdrawn: entry.get('withdrawn') === true,
@@ -244,9 +260,23 @@ export function wishesFor(
   );
 }
 
-/** The earliest first, as far as clocks can tell. One that does not say when comes before all. */
-export const earlier = (a: Wish, b: Wish): number =>
-  (a.wallMs ?? 0) - (b.wallMs ?? 0) || (a.name < b.name ? -1 : 1);
+const turnOf = ({ turn, wallMs }: Wish): number => turn ?? wallMs ?? 0;
+
+/** BOOK1. A request without a time comes first. */
+export const earlier = (a: Wish, b: Wish): number => turnOf(a) - turnOf(b) || (a.name < b.name ? -1 : 1);
+
+/** The `turn` that puts a new request behind all undecided `wishes`. Undefined if its time does that. */
+export function turnAfter(
+  wishes: Iterable<Wish>,
+  group: Pick<Decisions, 'wish'>,
+  wallMs: number,
+): number | undefined {
+  const last = [...wishes]
+    .filter(wish => turnOf(wish) >= wallMs && !wish.isWithdrawn)
+    .sort(earlier)
+    .findLast(({ name }) => group.wish(name) === undefined);
+  return last && turnOf(last) + 1;
+}
 
 /** Two signatures and two names are shorter. */
 const releaseBytesMax = 1024;
@@ -297,6 +327,8 @@ export function addWish(
     readonly place: number;
     readonly isHeld?: boolean;
     readonly wallMs?: number;
+    readonly turn?: number | undefined;
+    readonly waitsForTickets?: boolean;
     readonly random: Uint8Array | string;
   },
 ): string {
@@ -306,6 +338,8 @@ export function addWish(
   pointWish(document, name, wish.bookable, wish.place);
   entry.set('who', [wish.who, wish.colour]);
   if (wish.wallMs !== undefined) entry.set('at', wish.wallMs);
+  if (wish.turn !== undefined) entry.set('turn', wish.turn);
+  if (wish.waitsForTickets === true && wish.bookable.kind === 'tickets') entry.set('waits', true);
   if (wish.isHeld === true) entry.set('held', true);
   return name;
 }

@@ -33,12 +33,15 @@ export function wishWords(
   {
     agreed,
     owner,
+    holders,
     heldUntil = '',
     hasRoom = true,
     next = nextWords(group, () => undefined),
   }: {
     readonly agreed: number;
     readonly owner: string | undefined;
+    /** Who holds the last tickets, if no other place is free. */
+    readonly holders?: string | undefined;
     readonly heldUntil?: string;
     readonly hasRoom?: boolean;
     readonly next?: string;
@@ -62,7 +65,7 @@ export function wishWords(
       words: owner === undefined ? 'Taken' : `Taken by ${owner}`,
       actions: ['put-away'],
     };
-  // The device was removed, and the ticket that it had in hand went back on sale.
+  // The ticket that the device had in hand was released, or the device was removed.
   if (state?.type === 'cancelled' && !isWithdrawn)
     return { tone: 'broken', words: 'No longer confirmed', actions: ['put-away'] };
   if (state?.type === 'expired')
@@ -84,6 +87,10 @@ export function wishWords(
   }
   if (state === undefined && !hasRoom)
     return { tone: 'broken', words: 'This space can’t take more bookings', actions: ['withdraw'] };
+  if (state === undefined && holders !== undefined) {
+    const words = `Requested. The last places are set aside for offline sign-up by ${holders}`;
+    return { tone: 'waiting', words, actions: ['withdraw'] };
+  }
   const words = isAsked ? 'Requesting…' : `Requested. Waiting for ${next}`;
   return { tone: 'waiting', words, actions: ['withdraw'] };
 }

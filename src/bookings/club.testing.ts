@@ -66,12 +66,12 @@ class Member {
       this.document.tree(sheetTree).set(node, 'when', encodeSpan(at(to)));
     }
   }
-  book(hour: number): string {
+  book(hour: number, waitsForTickets = false): string {
     const [bookable, { deviceId }] = [this.slot(hour), this.tab];
     const random = `${deviceId}.${String(++this.#wishes).padStart(16, '0')}`;
     const place = bookable.kind === 'slot' ? 1 : 0;
     this.edit(document =>
-      addWish(document, { deviceId, who: 'Someone', colour: 1, bookable, place, random }),
+      addWish(document, { deviceId, who: 'Someone', colour: 1, bookable, place, random, waitsForTickets }),
     );
     return random;
   }

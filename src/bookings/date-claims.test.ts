@@ -3,6 +3,7 @@ import { SeededRandom } from '../base/random.ts';
 import { syncAll } from '../crdt/document/shared.testing.ts';
 import { readBookings, sheetTree, withdrawWish } from './booking-sheet.ts';
 import { club, sheetId } from './club.testing.ts';
+import { setOfflineSignUp } from './held-tickets.ts';
 
 test.each([false, true])(
   'an hour that two people add and book is confirmed once, before the sheets sync (pooled: %s)',
@@ -140,18 +141,24 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
   },
 );
 
-test.each([6, 40])(
-  'a booked slot that is cut from %i places to 3 confirms 3, however many ask at once',
-  async places => {
+test.each([
+  [6, false],
+  [40, false],
+  [6, true],
+  [40, true],
+])(
+  'a booked slot that is cut from %i places to 3 confirms 3, however many ask at once; offline sign-up: %s',
+  async (places, isOn) => {
     const { all, ana, meet, pass, outcomes } = await club();
+    ana.edit(document => setOfflineSignUp(document, isOn));
     ana.add(9, places);
     const names = [ana.book(9)];
     meet();
     ana.document.tree(sheetTree).set(ana.slot(9).id, 'places', 3);
     meet();
     names.push(...all.map(member => member.book(9)));
-    // Until the sheets sync, the others' bookings look like tickets in hand, and are waited for.
-    pass(30_000);
+    // With offline sign-up, bookings that have not synced look like held tickets, and are waited for.
+    pass(isOn ? 30_000 : 8000);
     expect(outcomes(...names).sort()).toEqual(['confirmed', 'confirmed', 'confirmed', 'taken']);
   },
 );

@@ -19,6 +19,7 @@ import {
   largest,
   ownersOf,
   pointWish,
+  poolResolver,
   readSlots,
   sheetTree,
   type Bookable,
@@ -67,13 +68,13 @@ const addressOf = ({ resource, pool }: Bookable) => ({
 const placeIn = ({ kind, places }: Bookable, { place }: Wish): number =>
   kind === 'slot' ? 1 : kind === 'seats' && place <= places ? place : 0;
 
-/** A date that has requests, or tickets that devices book ahead. */
 interface SheetDate {
   /** Of its claim. */
   readonly key: string;
   readonly endMs: number;
   readonly slots: readonly Bookable[];
-  readonly wishes: readonly Wish[];
+  /** By name. */
+  readonly wishes: Map<string, Wish>;
   /** Undefined while the claim is not settled. */
   holder?: Bookable | undefined;
 }
@@ -85,8 +86,12 @@ export class DateClaims {
   readonly #documentId: DocumentId;
   readonly #document: Document;
   readonly #wake: (afterMs: number) => void;
-  #dates: readonly SheetDate[] = [];
-  #requests = new Map<string, { wish: Wish; date: SheetDate }>();
+  /** By the resource of each slot. */
+  readonly #allDates = new Map<string, SheetDate>();
+  /** Those that need a claim: they have requests, or tickets that devices may hold. */
+  readonly #dates = new Set<SheetDate>();
+  #resolvePool = (wish: Wish): Wish => wish;
+  readonly #requests = new Map<string, { wish: Wish; date: SheetDate }>();
   #dated: readonly Bookable[] = [];
   readonly #inFlight = new Set<string>();
   /** By key. Two devices whose sheets differ would otherwise take a claim from each other without pause. */
@@ -103,23 +108,34 @@ export class DateClaims {
     this.#wake = wake;
   }
 
-  /** To be called after the sheet has changed. */
-  read(): void {
-    const sheet = readSlots(this.#document, this.#documentId);
-    const byResource = new Map(sheet.bookables.map(({ resource }): [string, Wish[]] => [resource, []]));
-    for (const wish of sheet.wishes) byResource.get(wish.resource)?.push(wish);
-    this.#dated = [...sheet.bookables, ...sheet.deleted].filter(({ when }) => when);
-    this.#dates = groupDuplicates(sheet.bookables).flatMap(slots => {
+  /** Call it when the slots have changed. It forgets all requests. */
+  readDates(): void {
+    const { bookables, deleted } = readSlots(this.#document, this.#documentId, []);
+    this.#resolvePool = poolResolver([...bookables, ...deleted]);
+    this.#dated = [...bookables, ...deleted].filter(({ when }) => when);
+    this.#allDates.clear();
+    this.#dates.clear();
+    this.#requests.clear();
+    for (const slots of groupDuplicates(bookables)) {
       const [{ when }] = slots;
-      const wishes = slots.flatMap(({ resource }) => byResource.get(resource) ?? []);
-      if (!when || (wishes.length === 0 && slots.every(({ kind }) => kind !== 'tickets'))) return [];
+      if (!when) continue;
       const identity = identityOf(when);
       const key = `peerloom/date/${this.#documentId}/${textUpTo(identity, 96)}/${String(crc32(utf8(identity)))}`;
-      return { key, endMs: when.endMs, slots, wishes };
-    });
-    this.#requests = new Map(
-      this.#dates.flatMap(date => date.wishes.map(wish => [wish.name, { wish, date }] as const)),
-    );
+      const date = { key, endMs: when.endMs, slots, wishes: new Map<string, Wish>() };
+      for (const { resource } of slots) this.#allDates.set(resource, date);
+      if (slots.some(({ kind }) => kind === 'tickets')) this.#dates.add(date);
+    }
+  }
+
+  /** Takes new and changed requests. A known one must still be for the same slot. */
+  readRequests(wishes: readonly Wish[]): void {
+    for (const wish of wishes.map(this.#resolvePool)) {
+      const date = this.#allDates.get(wish.resource);
+      if (date === undefined) continue;
+      date.wishes.set(wish.name, wish);
+      this.#dates.add(date);
+      this.#requests.set(wish.name, { wish, date });
+    }
   }
 
   /**
@@ -127,11 +143,19 @@ export class DateClaims {
    * request waits: it may have been moved, or booked by an older version or in an earlier epoch.
    * `inherited`: resources whose bookings of an earlier epoch are still being taken over.
    */
-  settle(client: GroupClient, nowMs: number, wallMs: number, inherited: ReadonlySet<string>): void {
+  settle(
+    client: GroupClient,
+    nowMs: number,
+    wallMs: number,
+    inherited: ReadonlySet<string>,
+    open: readonly Wish[],
+  ): void {
+    const undecided = open.filter(({ name, isWithdrawn }) => !isWithdrawn && !client.wish(name));
+    const awaited = new Set(undecided.map(({ name }) => this.#requests.get(name)?.date));
     for (const date of this.#dates) {
       const { key, slots, wishes } = date;
       date.holder = undefined;
-      const isAwaited = wishes.some(({ name, isWithdrawn }) => !isWithdrawn && !client.wish(name));
+      const isAwaited = awaited.has(date);
       if (!isAwaited && date.endMs < wallMs) continue;
       if (slots.some(slot => inherited.has(addressOf(slot).resource))) continue;
       const stored = client.peek(key);
@@ -144,12 +168,12 @@ export class DateClaims {
       if (claim && !claimed && this.#awaitsSheet(client, claim, `${key} ${String(revision)}`, nowMs))
         continue;
       // An older version books without a claim.
-      const booked = this.#booked(slots, client);
+      const booked = slots.length > 1 ? this.#booked(slots, client) : [];
       const holder =
         booked.find(slot => slot === claimed) ??
         booked[0] ??
         claimed ??
-        slots.find(({ resource }) => resource === wishes[0]?.resource) ??
+        slots.find(({ resource }) => [...wishes.values()].some(wish => wish.resource === resource)) ??
         largest(slots);
       if (holder === claimed || this.#refused.has(key)) date.holder = holder;
       else if (isAwaited || this.#inFlight.size < inFlightMax)
@@ -207,28 +231,34 @@ export class DateClaims {
 
   /** The resource of each slot whose date is settled, with that of its holder. */
   holders(): [string, string][] {
-    return this.#dates.flatMap(({ slots, holder }) =>
+    return [...this.#dates].flatMap(({ slots, holder }) =>
       holder ? slots.map(({ resource }): [string, string] => [resource, holder.resource]) : [],
     );
   }
 
   /** Edits that point each decided request at the node that it got, or lost. */
-  corrections(group: Decisions): Edit[] {
-    return this.#dates.flatMap(({ slots, wishes, holder }): Edit[] => {
+  corrections(group: Decisions, open: readonly Wish[]): Edit[] {
+    const edits: Edit[] = [];
+    const names = new Set(open.map(({ name }) => name));
+    for (const { slots, wishes, holder } of this.#dates) {
+      if (slots.length === 1) continue;
+      // Among duplicates the holder can change, which affects requests that are no longer open.
+      for (const name of wishes.keys()) names.add(name);
       // Until someone asks for it, a date has the most places that anyone gave it.
       const { places } = largest(slots);
-      if (wishes.length === 0 && holder?.kind === 'tickets' && holder.places < places)
-        return [document => void document.tree(sheetTree).set(holder.id, 'places', places)];
-      return wishes.flatMap(wish => {
-        const state = group.wish(wish.name);
-        if (state === undefined) return [];
-        const has = (slot: Bookable): boolean =>
-          'place' in state && ownersOf(group, slot).get(slot.pool ? 1 : state.place) === wish.name;
-        // The node that it got may have been moved or deleted meanwhile.
-        const target = 'place' in state ? (slots.find(has) ?? this.#dated.find(has)) : holder;
-        if (target === undefined || target.resource === wish.resource) return [];
-        return document => pointWish(document, wish.name, target, placeIn(target, wish));
-      });
-    });
+      if (wishes.size === 0 && holder?.kind === 'tickets' && holder.places < places)
+        edits.push(document => void document.tree(sheetTree).set(holder.id, 'places', places));
+    }
+    for (const { wish, date } of [...names].flatMap(name => this.#requests.get(name) ?? [])) {
+      const state = group.wish(wish.name);
+      if (state === undefined) continue;
+      const has = (slot: Bookable): boolean =>
+        'place' in state && ownersOf(group, slot).get(slot.pool ? 1 : state.place) === wish.name;
+      // The node that it got may have been moved or deleted meanwhile.
+      const target = 'place' in state ? (date.slots.find(has) ?? this.#dated.find(has)) : date.holder;
+      if (target !== undefined && target.resource !== wish.resource)
+        edits.push(document => pointWish(document, wish.name, target, placeIn(target, wish)));
+    }
+    return edits;
   }
 }

@@ -7,13 +7,17 @@ import type { GroupClient } from '../replica/group/client.ts';
 
 const lockMs = 15_000;
 
-/** Like `client.book`, but never for more than `places` owners. */
+/**
+ * Like `client.book`, but never for more than `places` owners.
+ * With `wait` it always counts first, and fails instead of being refused.
+ */
 export function bookWithinPlaces(
   client: GroupClient,
+  ifFull: 'refuse' | 'wait',
   ...[name, request, done]: Parameters<GroupClient['book']>
 ): void {
   const { resource, places, place } = request;
-  if (place !== 0 || client.offered(resource) <= places) {
+  if (place !== 0 || (ifFull === 'refuse' && client.offered(resource) <= places)) {
     client.book(name, request, done);
     return;
   }
@@ -24,6 +28,11 @@ export function bookWithinPlaces(
     }
     const { lock } = locked.value;
     const owned = [...client.owners(resource).keys()];
+    if (ifFull === 'wait' && owned.length >= places) {
+      lock.release();
+      done({ ok: false, reason: 'unavailable' });
+      return;
+    }
     // A request for an owned place is decided as taken.
     client.book(name, { ...request, place: owned.length < places ? 0 : Math.min(...owned) }, answer => {
       lock.release();

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { withdrawWish } from './booking-sheet.ts';
 import { club } from './club.testing.ts';
+import { releaseTickets, setOfflineSignUp } from './held-tickets.ts';
 
 const hour = 9;
 const times = <T>(length: number, make: (n: number) => T): T[] => Array.from({ length }, (_, n) => make(n));
@@ -61,4 +62,39 @@ test('[AGREE21] a request gets the ticket that somebody gave up before going awa
   const name = ana.book(hour);
   pass();
   expect(outcomes(first, name)).toEqual(['cancelled', 'confirmed']);
+});
+
+test('[BOOK4] turning offline sign-up off returns all tickets, so an absent device blocks no place', async () => {
+  const { ana, cleo, pass, sync, outcomes } = await concert();
+  ana.edit(document => setOfflineSignUp(document, false));
+  sync();
+  pass();
+  cleo.tab.kill();
+  const names = times(25, () => ana.book(hour, true));
+  pass();
+  expect(outcomes(...names)).toEqual([...times(24, () => 'confirmed'), 'taken']);
+});
+
+test('[BOOK4] of two who ask for the last free place, one waits until an absent device’s tickets are released', async () => {
+  const { ana, bo, cleo, pass, meet, outcomes } = await concert();
+  const { resource } = cleo.slot(hour);
+  const held = [...ana.tab.client.owners(resource).values()].filter(name =>
+    name.startsWith(cleo.tab.deviceId),
+  );
+  cleo.desk.close();
+  cleo.tab.kill();
+  times(23 - held.length, () => ana.book(hour));
+  meet();
+  meet();
+  const names = [ana.book(hour, true), bo.book(hour, true)];
+  pass(30_000);
+  meet();
+  expect(outcomes(...names).sort()).toEqual(['confirmed', 'undecided']);
+  const ofProgram = ana.book(hour);
+  pass();
+  expect(outcomes(ofProgram)).toEqual(['taken']);
+  // A name that the sheet has a request for is a booking, and is never released.
+  ana.edit(document => releaseTickets(document, [...held, ...names]));
+  meet();
+  expect(outcomes(...names)).toEqual(['confirmed', 'confirmed']);
 });

@@ -7,6 +7,7 @@ import type { DeviceId, DocumentId } from '../base/ids.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { GroupClient } from '../replica/group/client.ts';
 import { deviceOf, readBookables, type Bookable } from './booking-sheet.ts';
+import { hasOfflineSignUp, releasedTickets } from './held-tickets.ts';
 
 /** By then a wish is on the disk, */
 const keptAfterMs = 5000;
@@ -24,27 +25,26 @@ export class PlacesAlike {
   readonly #freeing = new Set<string>();
   readonly #seenMs = new Map<string, number>();
 
-  /** A sheet is there, or says something else. */
+  /** Call it for a new sheet, and when its slots have changed. */
   read(documentId: DocumentId, document: Document): void {
     const tickets = readBookables(document, documentId).filter(({ kind }) => kind === 'tickets');
-    const hasGuests = document.root.get(hasGuestsKey) === true;
-    this.#sheets.set(documentId, {
-      document,
-      alike: hasGuests ? tickets.map(one => ({ ...one, places: 0 })) : tickets,
-    });
+    this.#sheets.set(documentId, { document, alike: tickets });
   }
 
-  /** Cancels the tickets that removed devices had in hand: they can neither give them out nor back. */
+  /** Cancels the tickets that an organiser has released, and those of removed devices, which cannot return them. */
   freeTicketsOf(client: Pick<GroupClient, 'owners' | 'cancel'>, removed: readonly DeviceId[]): void {
-    if (removed.length === 0) return;
-    for (const { document, alike } of this.#sheets.values())
+    for (const { document, alike } of this.#sheets.values()) {
+      const released = new Set(releasedTickets(document));
+      if (removed.length + released.size === 0) continue;
       for (const name of alike.flatMap(({ resource }) => [...client.owners(resource).values()])) {
         const isStuck =
-          removed.some(device => device === deviceOf(name)) && !document.map('wishes').has(name);
+          (released.has(name) || removed.some(device => device === deviceOf(name))) &&
+          !document.map('wishes').has(name);
         if (!isStuck || this.#freeing.has(name)) continue;
         this.#freeing.add(name);
         client.cancel(name, () => this.#freeing.delete(name));
       }
+    }
   }
 
   /** `isShown`: whether a sheet is in the list, and not deleted. `holders`: see `DateClaims`. */
@@ -54,7 +54,11 @@ export class PlacesAlike {
     isShown: (documentId: DocumentId) => boolean,
     holders?: ReadonlyMap<string, string>,
   ): void {
-    const shown = [...this.#sheets].flatMap(([id, sheet]) => (isShown(id) ? sheet.alike : []));
+    const shown = [...this.#sheets].flatMap(([id, { document, alike }]) => {
+      if (!isShown(id)) return [];
+      const mayHold = hasOfflineSignUp(document) && document.root.get(hasGuestsKey) !== true;
+      return mayHold ? alike : alike.map(one => ({ ...one, places: 0 }));
+    });
     const alike = new Map<string, number>();
     for (const { resource, places, when } of shown) {
       const holder = when ? holders?.get(resource) : resource;
@@ -66,9 +70,7 @@ export class PlacesAlike {
     for (const name of client.unsettled()) {
       const seenMs = this.#seenMs.get(name) ?? nowMs;
       this.#seenMs.set(name, seenMs);
-      const isWished = [...this.#sheets.values()].some(({ document }) =>
-        document.map('wishes').keys().includes(name),
-      );
+      const isWished = [...this.#sheets.values()].some(({ document }) => document.map('wishes').has(name));
       if (nowMs - seenMs < (isWished ? keptAfterMs : lostAfterMs)) continue;
       client.settle(name, isWished);
       this.#seenMs.delete(name);

@@ -30,7 +30,7 @@ import { Synced } from './synced.ts';
 import { Messages } from './transient/messages.ts';
 import { overlayOf } from './transient/overlay.ts';
 import { Transient } from './transient/transient.ts';
-import { until } from './until.ts';
+import { until, type Watched } from './until.ts';
 
 /** Which copies `whenDelivered` waits for. */
 export interface DeliveryOptions extends WaitOptions {
@@ -269,8 +269,12 @@ export class Space {
     if (store !== undefined && !driver.replica.isReader)
       await this.#store?.get('', { ...options, after: token });
   }
-  async #until(condition: () => boolean, signal: AbortSignal | undefined): Promise<void> {
-    if (await until(this.runtime.driver, condition, signal)) return;
+  async #until(
+    condition: () => boolean,
+    signal: AbortSignal | undefined,
+    watched: Watched = this.runtime.driver,
+  ): Promise<void> {
+    if (await until(watched, condition, signal)) return;
     signal?.throwIfAborted();
     throw new SpaceClosed();
   }

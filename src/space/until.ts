@@ -44,3 +44,27 @@ export function endsWithin({ after }: Timers, ms: number, work: Promise<unknown>
     work.finally(cancel).then(() => resolve(true), reject);
   });
 }
+
+/** Notifies once after a burst of steps, and at once on closing. Many waits then cost one check each, not one a step. */
+export function coalesced(driver: Watched, { after }: Timers): Watched {
+  const subscribers = new Set<() => void>();
+  let cancel: (() => void) | undefined;
+  const flush = (): void => {
+    cancel?.();
+    cancel = undefined;
+    for (const notify of subscribers) notify();
+  };
+  driver.subscribe(() => {
+    if (driver.isClosed) flush();
+    else if (subscribers.size > 0) cancel ??= after(0, flush);
+  });
+  return {
+    subscribe: notify => {
+      subscribers.add(notify);
+      return () => subscribers.delete(notify);
+    },
+    get isClosed() {
+      return driver.isClosed;
+    },
+  };
+}

@@ -13,6 +13,7 @@ import type { TextSession, ValuesSession } from '../space/documents.ts';
 import { isolated } from '../space/edits.ts';
 import { BookingService } from '../space/services/bookings.ts';
 import type { Space } from '../space/space.ts';
+import { coalesced, type Watched } from '../space/until.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { LiveCatalogue } from './model/live-catalogue.ts';
 import { Directory, type PersonRef } from './model/people.ts';
@@ -25,6 +26,8 @@ export class WorkspaceContext {
   readonly decisions: KnownDecisions;
   /** The document in which the decider records its decisions. */
   readonly recordId: DocumentId;
+  /** For `space.until`: a program may wait for hundreds of bookings at once. */
+  readonly steps: Watched;
   readonly #people: SignedDirectory;
   /** Called for changes outside documents: of names, of persons and of the group's state. */
   readonly #watchers = new Set<() => void>();
@@ -35,6 +38,7 @@ export class WorkspaceContext {
     this.space = space.internals;
     const { runtime, group } = this.space;
     const { spaceId, driver } = runtime;
+    this.steps = coalesced(driver, runtime.platform);
     this.catalogue = this.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
     this.entries = new LiveCatalogue(this.catalogue, firstPageIdOf(nobleCrypto, spaceId));
     this.#people = new SignedDirectory(runtime, this.space.names, this.catalogue);

@@ -1,5 +1,6 @@
 /** The list of a space's documents, as the app's sidebar shows it. */
 import { newDocumentId, type DocumentId } from '../base/ids.ts';
+import { setOfflineSignUp } from '../bookings/held-tickets.ts';
 import type { OpId } from '../crdt/context.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { Space } from '../space/space.ts';
@@ -43,7 +44,14 @@ export interface CreateOptions {
   readonly folder?: readonly string[];
   /** For a board. By default To do, Doing and Done. */
   readonly columns?: readonly string[];
+  /** For a booking sheet: each device holds a few tickets, which nobody else can book while it is away. True by default. */
+  readonly offlineSignUp?: boolean;
 }
+
+const optionsByKind: Partial<Record<DocumentKind, readonly string[]>> = {
+  board: ['columns'],
+  bookings: ['offlineSignUp'],
+};
 
 /** Lists, opens and creates the app's documents in a space. */
 export class Workspace {
@@ -102,8 +110,9 @@ export class Workspace {
   ): DocumentHandles[Kind] {
     checkOneOf('kind', kind, knownKinds);
     checkText('title', title);
-    checkKeys('options', options, kind === 'board' ? ['folder', 'columns'] : ['folder']);
-    const { folder = [], columns = defaultColumns } = options;
+    checkKeys('options', options, ['folder', ...(optionsByKind[kind] ?? [])]);
+    const { folder = [], columns = defaultColumns, offlineSignUp = true } = options;
+    checkOneOf('offlineSignUp', offlineSignUp, [true, false]);
     checkTexts('folder', folder);
     checkTexts('columns', columns);
     const context = this.#context;
@@ -111,6 +120,8 @@ export class Workspace {
     context.space.edits.run(() => {
       if (kind === 'board') context.valuesOf(id).transact(document => beginBoard(document, columns));
       if (kind === 'poll') context.valuesOf(id).transact(document => beginPoll(document, 'votes', []));
+      if (kind === 'bookings')
+        context.valuesOf(id).transact(document => setOfflineSignUp(document, offlineSignUp));
       context.catalogue.transact(catalogue => {
         addDocument(catalogue, id, kind, title);
         moveInto(catalogue, id, ensureFolder(catalogue, folder));

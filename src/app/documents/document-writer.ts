@@ -4,6 +4,7 @@
  */
 import { assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
+import { setOfflineSignUp } from '../../bookings/held-tickets.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { whenIdle } from '../../space/tab/when-idle.ts';
@@ -183,6 +184,7 @@ export async function writeContent(
       });
       return 'poll';
     case 'bookings':
+      values.transact(document => setOfflineSignUp(document, false));
       await addAll(values, content.bookables, (document, bookable) => addBookable(document, bookable));
       return 'bookings';
     default:

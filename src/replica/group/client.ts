@@ -109,6 +109,7 @@ export class HeldLock {
 
 export class GroupClient {
   readonly #within: Within;
+  readonly #read: Within;
   readonly #clock: Clock;
   readonly #asked = new Map<number, (outcome: Outcome) => void>();
   readonly #reading = new Map<number, (ok: boolean) => void>();
@@ -116,8 +117,12 @@ export class GroupClient {
   readonly #watching = new Set<() => void>();
   #lastNumber = 0;
 
-  /** `within` carries out what a call gives, and is undefined while there is no group. */
-  constructor(within: Within, clock: Clock) {
+  /**
+   * `within` runs a call and carries out its effects. `read` runs one that has none, and need not wake
+   * anybody. Both return undefined while there is no group.
+   */
+  constructor(within: Within, clock: Clock, read = within) {
+    this.#read = read;
     this.#within = within;
     this.#clock = clock;
   }
@@ -166,10 +171,10 @@ export class GroupClient {
   }
   /** As it is known here, and perhaps not the latest. */
   peek(key: string): Version | undefined {
-    return this.#within(group => group.machine?.get(key));
+    return this.#read(group => group.machine?.get(key));
   }
   peekRange(range: KeyRange, limit: number): readonly Version[] {
-    const read = this.#within(group => group.machine?.range(range, { limit }));
+    const read = this.#read(group => group.machine?.range(range, { limit }));
     return read?.ok === true ? read.items : [];
   }
   write(command: Command, done: (answer: Answer<Written>) => void): void {
@@ -211,7 +216,7 @@ export class GroupClient {
   ): () => void {
     const watch = new Watch(range, from);
     const look = (): void => {
-      const watched = this.#within(group => group.machine?.take(watch));
+      const watched = this.#read(group => group.machine?.take(watch));
       if (watched === undefined) return;
       if (!watched.ok) {
         this.#watching.delete(look);
@@ -291,33 +296,33 @@ export class GroupClient {
     this.ask({ type: 'cancel', wish }, answer => done(wishedOf(answer)));
   }
   wish(wish: string): WishState | undefined {
-    return this.#within(group => group.machine?.wish(wish));
+    return this.#read(group => group.machine?.wish(wish));
   }
   /**
    * Until when a wish holds its place unless it is confirmed, by the wall clock of the decider;
    * undefined: it holds none.
    */
   heldUntilMs(wish: string): number | undefined {
-    return this.#within(group => group.machine && heldUntilMs(group.machine, wish));
+    return this.#read(group => group.machine && heldUntilMs(group.machine, wish));
   }
 
   /** Whole days since anybody is known here to have met the decider; undefined: nobody ever has. */
   quietDays(): number | undefined {
-    return this.#within(group => group.machine && quietDaysOf(group.machine, this.#clock.wallMs()));
+    return this.#read(group => group.machine && quietDaysOf(group.machine, this.#clock.wallMs()));
   }
 
   // ── Places in hand ────────────────────────────────────────────────────────────────────────────────────────
 
   /** Things whose places are alike, and how many each has: of these some are booked ahead. */
   setAlike(places: ReadonlyMap<string, number>): void {
-    this.#within(group => group.inHand?.setAlike(places));
+    this.#read(group => group.inHand?.setAlike(places));
   }
   inHand(resource: string): number {
-    return this.#within(group => group.machine && group.inHand?.count(group.machine, resource)) ?? 0;
+    return this.#read(group => group.machine && group.inHand?.count(group.machine, resource)) ?? 0;
   }
-  /** Whether so few of its `places` are free that devices hand theirs back. */
-  areFewLeft(resource: string, places: number): boolean {
-    return this.#within(group => group.areFewLeft(resource, places)) ?? false;
+  /** How many devices may have places in hand; at least 1. */
+  devices(): number {
+    return this.#read(group => group.devices) ?? 1;
   }
   /**
    * The name of a wish that has its place already, for the next who wishes; undefined: ask the
@@ -332,7 +337,7 @@ export class GroupClient {
   }
   /** Taken, and perhaps in no sheet since a page was killed. Each is to be settled. */
   unsettled(): readonly string[] {
-    return this.#within(group => group.inHand?.unsettled) ?? [];
+    return this.#read(group => group.inHand?.unsettled) ?? [];
   }
   settle(wish: string, isWished: boolean): void {
     this.#within(group => group.inHand?.settle(wish, isWished));
@@ -340,14 +345,14 @@ export class GroupClient {
 
   /** False: any wish for it would be refused, now and ever after. */
   hasRoom(resource: string): boolean {
-    return this.#within(group => group.machine?.hasRoom(resource)) ?? true;
+    return this.#read(group => group.machine?.hasRoom(resource)) ?? true;
   }
   /** The most places that were ever offered of it. */
   offered(resource: string): number {
-    return this.#within(group => group.machine?.places(resource)) ?? 0;
+    return this.#read(group => group.machine?.places(resource)) ?? 0;
   }
   owners(resource: string): ReadonlyMap<number, string> {
-    return this.#within(group => group.machine?.owners(resource)) ?? new Map<number, string>();
+    return this.#read(group => group.machine?.owners(resource)) ?? new Map<number, string>();
   }
 }
 

@@ -16,7 +16,7 @@ import { thereMinutesOf } from './attendance.ts';
 import type { Charter } from './charter.ts';
 import type { GroupConfig, GroupHost } from './config.ts';
 import { Leadership } from './leadership.ts';
-import { areFewLeft, type PlacesInHand } from './places-in-hand.ts';
+import { devicesIn, type PlacesInHand } from './places-in-hand.ts';
 import type { GroupView, LaterEpoch, RecoveryRefusal } from './view.ts';
 import { rankOf } from './writers.ts';
 import { Epochs } from './epochs.ts';
@@ -111,9 +111,9 @@ export class Group {
     else places.take(machine, resource, done);
   }
 
-  /** Whether devices are handing back their places of this resource (AGREE21). */
-  areFewLeft(resource: string, places: number): boolean {
-    return this.#local.driver !== undefined && areFewLeft(this.#local.driver, resource, places);
+  /** How many devices may hold places (AGREE21); at least 1. */
+  get devices(): number {
+    return Math.max(1, this.#local.driver === undefined ? 0 : devicesIn(this.#local.driver));
   }
 
   /** Stops the member before another one replaces it. */

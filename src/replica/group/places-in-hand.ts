@@ -47,11 +47,11 @@ interface Held {
 }
 
 /** The devices that may have places in hand. Most of them are away. */
-const devicesIn = (driver: Driver): number =>
+export const devicesIn = (driver: Driver): number =>
   Math.max(membersOf(driver.configuration).size, devicesOf(driver.machine));
 
 /** Whether so few places are free that every device hands its own back. */
-export const areFewLeft = (driver: Driver, resource: string, places: number): boolean =>
+const areFewLeft = (driver: Driver, resource: string, places: number): boolean =>
   places - driver.machine.owners(resource).size < devicesIn(driver);
 
 /** How many places a device should have in hand. What all hand back together never makes this positive again. */

@@ -52,6 +52,8 @@ export class VirtualDevice {
   isLinking = true;
   /** As the app does. */
   startsFromCheckpoint = false;
+  /** How far its wall clock is ahead. */
+  clockOffsetMs = 0;
   line = goodLine;
   device: Device;
   #link: SpaceLink;
@@ -132,7 +134,9 @@ export class VirtualDevice {
     return { platform: this.#platform(slot, system), initial };
   }
   async open(): Promise<SpaceRuntime> {
-    this.runtime = await SpaceRuntime.open(await this.openPlatform(), {
+    const { system } = this.world;
+    const clock = { ...system.clock, wallMs: () => system.clock.wallMs() + this.clockOffsetMs };
+    this.runtime = await SpaceRuntime.open(await this.openPlatform(0, { ...system, clock }), {
       profile: { name: this.name, colour: 1 },
       replica: { documents: documentEngine },
       reopensInPlace: () => true,

@@ -21,7 +21,7 @@ interface Seat {
 
 export class VirtualNetwork {
   /** A partition cuts links, and leaves signaling alone. */
-  readonly links: MemoryNetwork;
+  links: MemoryNetwork;
   readonly #system: System;
   readonly #seats = new Set<Seat>();
 

@@ -32,6 +32,7 @@ export class VirtualWorld {
   /** Bugs that background jobs have reported. The first ends the story. */
   readonly errors: Error[] = [];
   readonly #timers = new EventHeap();
+  readonly #pauses: Promise<unknown>[] = [];
 
   constructor(seed: number | string) {
     const random = (this.random = new SeededRandom(seed));
@@ -61,6 +62,11 @@ export class VirtualWorld {
     return new Promise(resolve => void this.system.after(ms, resolve));
   }
 
+  /** Stops time until `work` is done, for what does not answer from memory. */
+  pauseFor(work: Promise<unknown>): void {
+    this.#pauses.push(work);
+  }
+
   /** Advances time until `story` has settled. */
   async run<Value>(story: () => Promise<Value>): Promise<Value> {
     const settled = new AbortController();
@@ -68,6 +74,10 @@ export class VirtualWorld {
     outcome.catch(() => undefined);
     await Promise.resolve().then(microtasksDone);
     while (!settled.signal.aborted && this.errors.length === 0) {
+      if (this.#pauses.length > 0) {
+        await Promise.all(this.#pauses.splice(0)).then(microtasksDone);
+        continue;
+      }
       const event = this.#timers.pop();
       must(event !== undefined && ++this.events < eventsMax, 'every wait ends', () => 'the story is stuck');
       this.nowMs = event?.atMs ?? NaN;

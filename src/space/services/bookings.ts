@@ -1,7 +1,8 @@
 /** Submits the booking requests of all sheets to the group, also those of devices that are away. */
 import { fromHex } from '../../base/bytes.ts';
 import { catalogueIdOf, deviceIdOf, isId, type DocumentId } from '../../base/ids.ts';
-import { isAmong, WishDesk, type Asker, type Sheets } from '../../bookings/wish-desk.ts';
+import type { Asker, Sheets } from '../../bookings/desk-ports.ts';
+import { isAmong, WishDesk } from '../../bookings/wish-desk.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';

@@ -35,7 +35,11 @@ export class GroupService implements Service {
   constructor(runtime: SpaceRuntime, tuning = globalThis.peerloomGroupTuning?.(groupTuningDefault)) {
     this.#runtime = runtime;
     this.tuning = tuning ?? groupTuningDefault;
-    this.client = new GroupClient(call => runtime.driver.withGroup(call), runtime.platform.clock);
+    this.client = new GroupClient(
+      call => runtime.driver.withGroup(call),
+      runtime.platform.clock,
+      read => runtime.replica.group && read(runtime.replica.group),
+    );
     this.decisions = new DecisionService(runtime);
     const { shared } = runtime.platform.disk;
     this.#chooser = shared && new SeatChooser(runtime, shared, (seat, fence) => this.#join(seat, fence));

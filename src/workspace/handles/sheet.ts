@@ -6,13 +6,16 @@ import {
   confirmedOf,
   earlier,
   placesMax,
+  readSlots,
   sheetTree,
   shownState,
+  turnAfter,
   withdrawWish,
   type Bookable,
   type BookingSheet,
 } from '../../bookings/booking-sheet.ts';
-import { datedTitle } from '../../ui/time-span.ts';
+import { WishIndex } from '../../bookings/wish-index.ts';
+import { datedTitle, groupDuplicates } from '../../ui/time-span.ts';
 import { keyOf } from '../../ui/values.ts';
 import {
   checkKeys,
@@ -85,6 +88,9 @@ export type BookingOutcome =
 /** A booking sheet. Methods take a slot by its id, or by its title if that is unique. */
 export class SheetHandle extends DocumentHandle<SheetSnapshot> {
   readonly kind = 'bookings';
+  #index: WishIndex | undefined;
+  /** Undefined if there are duplicates: which of them show depends on the requests. */
+  #distinctSlots: readonly Bookable[] | undefined;
 
   /** Returns its id. */
   addSlot(title: string, options: SlotOptions = {}): string {
@@ -119,10 +125,10 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
     signal?.throwIfAborted();
     const bookable = this.#slot(slot);
     const id = await this.request(bookable.key, wanted);
-    const { space } = this.context;
+    const { space, steps } = this.context;
     let outcome: BookingOutcome | undefined;
     try {
-      await space.until(() => (outcome = this.#outcome(id, bookable)) !== undefined, signal);
+      await space.until(() => (outcome = this.#outcome(id, bookable)) !== undefined, signal, steps);
     } finally {
       if ((outcome?.status ?? 'cancelled') === 'cancelled' && !space.edits.isClosed) this.cancel(id);
     }
@@ -154,11 +160,12 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
     const ticket =
       client && (await new Promise<string | undefined>(resolve => client.take(resource, resolve)));
     if (client !== undefined) this.#checkBookable(bookable);
-    const { self, wallMs } = this.context;
+    const { decisions, self, wallMs } = this.context;
     const random = ticket ?? crypto.getRandomValues(new Uint8Array(8));
     const { place = kind === 'slot' ? 1 : 0 } = options;
+    const turn = turnAfter(this.#updateIndex().wishes.values(), decisions, wallMs);
     return this.transact(document => {
-      const id = addWish(document, { ...self, who: self.name, bookable, place, wallMs, random });
+      const id = addWish(document, { ...self, who: self.name, bookable, place, wallMs, turn, random });
       this.recordTitles(bookable, id);
       return id;
     });
@@ -167,6 +174,7 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
     const { decisions, replica, wallMs } = this.context;
     if (isPast(slot, wallMs)) throw new WorkspaceError('past', `"${slot.title}" is over`);
     if (replica.group?.machine?.hasRoom((slot.pool ?? slot).resource) === false) throw full();
+    if (limitOf(this.document) === 0) return;
     const viewer = { deviceId: replica.deviceId, directory: this.context.directory() };
     const { left, limit } = allowanceOf(this.document, this.documentId, this.#sheet(), decisions, viewer);
     if (left === 0)
@@ -176,10 +184,8 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
   /** Withdraws a request or booking that this device made, and all that was booked together with it. */
   cancel(id: string): void {
     const { replica, space } = this.context;
-    const wish = this.#sheet().wishes.find(
-      ({ name, deviceId }) => name === id && deviceId === replica.deviceId,
-    );
-    if (wish === undefined)
+    const wish = this.#updateIndex().wishes.get(id);
+    if (wish?.deviceId !== replica.deviceId)
       throw new WorkspaceError('not-found', `this device has no booking with the id "${id}"`);
     // Also on a deleted sheet, whose places stay booked.
     space.edits.run(() =>
@@ -244,7 +250,18 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
     return readSheet(this.document, this.documentId, this.context.directory(), this.context.decisions);
   }
   #slot(reference: string): Bookable {
-    return pick('slot', this.#sheet().bookables, reference);
+    this.#updateIndex();
+    return pick('slot', this.#distinctSlots ?? this.#sheet().bookables, reference);
+  }
+  #updateIndex(): WishIndex {
+    const { document, documentId } = this;
+    // A fork or a lock replaces the document.
+    if (this.#index?.document !== document) this.#index = new WishIndex(document, documentId);
+    if (this.#index.update().type === 'reset') {
+      const { bookables } = readSlots(document, documentId, []);
+      this.#distinctSlots = groupDuplicates(bookables).length === bookables.length ? bookables : undefined;
+    }
+    return this.#index;
   }
 }
 

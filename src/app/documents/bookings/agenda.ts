@@ -55,6 +55,8 @@ export interface AgendaView {
   /** Shown beside the choice of view. */
   readonly tools?: unknown;
   readonly isMine?: (bookable: Bookable) => boolean;
+  /** A slot with an undecided request is not folded away after its date. */
+  readonly isUndecided?: (bookable: Bookable) => boolean;
   readonly line: (bookable: Bookable) => unknown;
   /** One word or two for a cell of the week. */
   readonly brief: (bookable: Bookable) => { readonly said: string; readonly state: 'free' | 'mine' | 'gone' };
@@ -101,9 +103,10 @@ export class Agenda {
       view.line,
     );
 
-    const coming = dated.filter(one => !isPast(one, nowMs));
-    const past = dated.filter(one => isPast(one, nowMs));
-    const next = coming[0]?.when;
+    const isFolded = (one: Bookable): boolean => isPast(one, nowMs) && view.isUndecided?.(one) !== true;
+    const coming = dated.filter(one => !isFolded(one));
+    const past = dated.filter(isFolded);
+    const next = coming.find(one => !isPast(one, nowMs))?.when;
     const toList = (): void => {
       this.#week = undefined;
       this.#host.requestUpdate();

@@ -1,4 +1,6 @@
 import type { DocumentId } from '../../../base/ids.ts';
+import { setOfflineSignUp } from '../../../bookings/held-tickets.ts';
+import type { ValuesSession } from '../../session/document-session.ts';
 import type { Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { words } from './words.ts';
@@ -23,14 +25,15 @@ import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
 
 export { items } from './items.ts';
 
-export function begin(): void {
-  // What can be booked is for people to say.
+export function begin(values: ValuesSession): void {
+  values.transact(document => setOfflineSignUp(document, false));
 }
 
 export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): void {
   const { bookables } = sheetOf(session, from);
   const values = session.valuesOf(to);
   values.transact(setLimit(limitOf(session.valuesOf(from).document)));
+  begin(values);
   const pooled = bookables.flatMap(({ pool, when }) => (pool && when) ?? []);
   for (const one of bookables)
     if (!one.pool || !one.when) values.transact(document => void addBookable(document, one));
@@ -144,7 +147,7 @@ export function upcoming(session: SpaceSession, documentId: DocumentId): Upcomin
   );
   return bookables.flatMap(slot => {
     const state = states.get(slot.resource);
-    return state === undefined || isPast(slot)
+    return state === undefined || (isPast(slot) && state !== words.states.requested)
       ? []
       : {
           key: slot.key,

@@ -13,6 +13,7 @@ import type { Editing } from '../editing.ts';
 import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
 import { calendarItems } from './calendar.ts';
 import type { Wishes } from './line.ts';
+import { offlineSignUpItem } from './offline-sign-up.ts';
 import { awaySinceMs, quietSinceMs, takeOverFrom } from './take-over.ts';
 import { words } from './words.ts';
 import { throughMailbox } from './through-mailbox.ts';
@@ -58,7 +59,9 @@ export const optionsOf = (
   wishes: Wishes,
   isOrganising: boolean,
 ): MenuItem[] => [
-  ...(isOrganising ? [{ label: words.limit.menu, run: () => void askLimit(editing) }] : []),
+  ...(isOrganising
+    ? [{ label: words.limit.menu, run: () => void askLimit(editing) }, offlineSignUpItem(editing)]
+    : []),
   ...calendarItems(host, editing.session, editing.title().read(), sheet, wishes),
 ];
 

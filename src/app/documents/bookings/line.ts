@@ -44,6 +44,8 @@ export interface Line {
   readonly owners: readonly Owner[];
   /** Tickets that other devices have in hand. */
   readonly kept: number;
+  /** The names of the tickets that any device has in hand. */
+  readonly held: readonly string[];
   /** Places that this device has asked for. */
   readonly asked: readonly number[];
   readonly wishes: readonly OwnWish[];
@@ -137,13 +139,14 @@ export class Wishes {
     group: GroupSession | undefined,
     view: GroupView | undefined,
     next: string,
+    holdersOf: (tickets: readonly string[]) => string,
   ): Line {
-    let kept = 0;
+    const held: string[] = [];
     const owners = [...ownersOf(group, bookable)].flatMap(([place, name]): Owner[] => {
       const wish = this.#named.get(name);
       if (wish === undefined && bookable.kind === 'tickets') {
         // The record also lists tickets in the hands of devices that may be lost.
-        if (view?.state === 'member' && deviceOf(name) !== this.#ours[0]) kept++;
+        if (view?.state === 'member') held.push(name);
         return [];
       }
       const decided = shownState(group, wish ?? { name, parts: [] });
@@ -160,11 +163,15 @@ export class Wishes {
     const all = [...new Set([...this.for(bookable), ...strays])];
     const own = all.filter(({ deviceId }) => this.#isOurs(deviceId));
     const hasRoom = group?.hasRoom((bookable.pool ?? bookable).resource) ?? true;
+    const kept = held.filter(name => deviceOf(name) !== this.#ours[0]).length;
+    const holders =
+      held.length > 0 && owners.length + held.length >= bookable.places ? holdersOf(held) : undefined;
     return {
       bookable,
       hasRoom,
       owners,
       kept,
+      held,
       asked: own
         .filter(wish => isOpen(wish, group) && !isOver(wish.name, group, view))
         .map(({ place }) => place),
@@ -181,7 +188,7 @@ export class Wishes {
                     place === 0)),
             ),
         )
-        .flatMap(wish => this.#wordsOf(wish, group, view, next)),
+        .flatMap(wish => this.#wordsOf(wish, group, view, next, holders)),
       others: [...(group?.tracesOf(all) ?? []), ...this.#othersOf(all, bookable, group, view)],
     };
   }
@@ -217,6 +224,7 @@ export class Wishes {
     group: GroupSession | undefined,
     view: GroupView | undefined,
     next: string,
+    holders: string | undefined,
   ): OwnWish[] {
     const { name, place, resource } = wish;
     const decided = shownState(group, wish);
@@ -235,6 +243,7 @@ export class Wishes {
     const asked = wish.parts.length > 0 ? { ...wish, isWanted: true } : wish;
     const words = wishWords(asked, isGone ? { type: 'expired' } : decided, view, {
       next,
+      holders,
       agreed: group?.agreed(name) ?? 0,
       owner: owner === undefined || owner.name === name ? undefined : owner.who,
       hasRoom: group?.hasRoom((wished.pool ?? wished).resource) ?? true,

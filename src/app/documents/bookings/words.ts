@@ -69,6 +69,23 @@ export const words = {
       `Up to ${countOf(limit, 'booking')} per person.${left === 0 ? ' You’ve reached that limit.' : ''}`,
     over: (who: string, count: number): string => `${who} has ${String(count)}, which is over the limit.`,
   },
+  offlineSignUp: {
+    menu: 'Offline sign-up…',
+    field: 'Allow offline sign-up',
+    question: {
+      title: 'Offline sign-up',
+      text: 'Each device sets aside up to three places, so that it can confirm a sign-up while offline. Others may then have to wait for the last places. It doesn’t apply to numbered seats, or while the sheet has a guest link.',
+      no: 'Cancel',
+      yes: 'Save',
+    },
+    release: 'Release places set aside…',
+    releaseQuestion: (count: number, holders: string) => ({
+      title: `Release ${countOf(count, 'place')}?`,
+      text: `Places set aside by ${holders} may have been used offline already. Those bookings would be lost, although they were shown as confirmed.`,
+      no: 'Cancel',
+      yes: 'Release',
+    }),
+  },
 
   more: (title: string): string => `${title}: more`,
   hold: 'Hold it for now',

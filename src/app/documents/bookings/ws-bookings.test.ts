@@ -3,6 +3,7 @@ import { page, userEvent } from 'vitest/browser';
 import type { DeviceId, DocumentId } from '../../../base/ids.ts';
 import type { GroupView } from '../../../replica/group/view.ts';
 import { addBookable, addWish, readBookings } from '../../../bookings/booking-sheet.ts';
+import { datedTitle } from '../../../ui/time-span.ts';
 import { addDocument } from '../../../workspace/model/catalogue.ts';
 import { documentHref } from '../../session/route.ts';
 import { showSpace } from '../../shell.ts';
@@ -364,3 +365,18 @@ test(
     expect(wishes().map(({ isWithdrawn }) => isWithdrawn)).toEqual([true, true]);
   },
 );
+
+test('a request that was never decided stays in sight after its date', async () => {
+  const when = { startMs: 3.6e6, endMs: 7.2e6, zone: 'UTC', isAllDay: false, label: 'Regatta' };
+  const values = session.valuesOf(sheetId);
+  values.transact(
+    document => void addBookable(document, { title: datedTitle(when), kind: 'slot', places: 1, when }),
+  );
+  const which = readBookings(values.document, sheetId).bookables.findIndex(one => one.when);
+  const name = wishOf(session.deviceId, 'Yoko', 1, which, 1);
+  open();
+  await expect.element(page.getByRole('button', { name: /^Cancel request: Regatta/ })).toBeVisible();
+  session.group.wishes.set(name, { type: 'taken' });
+  session.group.show(view(2));
+  await expect.element(page.getByText('Past (1)')).toBeVisible();
+});

@@ -28,6 +28,7 @@ import {
   putAwayWish,
   readBookables,
   readBookings,
+  turnAfter,
   withdrawWish,
   type Bookable,
   type BookableKind,
@@ -57,6 +58,7 @@ import { items, sheetOf } from './items.ts';
 import '../../people/ws-avatar.ts';
 import '../../../ui/ws-menu.ts';
 import { editItems, takeCalendars } from '../dates/dates.ts';
+import { holdersOfTickets, releaseItems } from './offline-sign-up.ts';
 import { placesOf } from './places.ts';
 import { askSlots } from './add-slots.ts';
 import { shownTitle } from '../dates/local-dates.ts';
@@ -139,9 +141,11 @@ export class WsBookings extends DocumentScreen {
     return document => {
       const { deviceId, name: who, colour } = selfOf(this.session);
       const isJoint = chosen.length > 1;
+      const wallMs = Date.now();
+      const turn = turnAfter(this.#sheet.wishes, this.group, wallMs);
       const wishes = chosen.map(({ bookable, place }) => {
         const random = name ?? crypto.getRandomValues(new Uint8Array(8));
-        const own = { deviceId, who, colour, random, wallMs: Date.now() };
+        const own = { deviceId, who, colour, random, wallMs, turn, waitsForTickets: true };
         const wish = addWish(document, { ...own, bookable, place, isHeld: isHeld || isJoint });
         recordAgreed(document, bookable.id, wish, this.editing.title(bookable.id).read());
         recordAgreed(document, undefined, wish, this.editing.title().read());
@@ -206,6 +210,7 @@ export class WsBookings extends DocumentScreen {
       ...(releasable.length === 0
         ? []
         : [{ label: words.release, run: () => this.#release(bookable, releasable) }]),
+      ...(this.isOrganising ? releaseItems(this.editing, line) : []),
       ...(this.isOrganising
         ? editItems(
             this,
@@ -287,7 +292,7 @@ export class WsBookings extends DocumentScreen {
         type="button"
         class="button book"
         aria-label=${words.takeOne(bookable.title)}
-        ?disabled=${left === 0 || !hasRoom}
+        ?disabled=${left + kept === 0 || !hasRoom}
         @click=${() => this.#take(bookable)}
       >
         ${words.take}
@@ -405,7 +410,8 @@ export class WsBookings extends DocumentScreen {
     );
     const next = nextWords(view, deviceId => nameOfDevice(this.session, deviceId), founderName(this.session));
     const { limit, left, over, waiting } = allowanceOf(document, documentId, this.#sheet, group, this.viewer);
-    const lineOf = (bookable: Bookable): Line => this.#wishes.lineOf(bookable, group, view, next);
+    const lineOf = (bookable: Bookable): Line =>
+      this.#wishes.lineOf(bookable, group, view, next, held => holdersOfTickets(this.session, held));
     return html`<div class="sheet">
       ${title}
       <div role="status">${deciding.isUrgent ? decidingLine(deciding) : nothing}</div>
@@ -423,6 +429,8 @@ export class WsBookings extends DocumentScreen {
         isMine: bookable =>
           this.#wishes.for(bookable).some(wish => this.#wishes.isMine(wish.name) && isOpen(wish, group)) ||
           waiting.get(bookable.resource)?.some(({ isMine }) => isMine) === true,
+        isUndecided: bookable =>
+          this.#wishes.for(bookable).some(wish => isOpen(wish, group) && group.wish(wish.name) === undefined),
         brief: bookable => briefOf(bookable, lineOf(bookable).owners),
         line: bookable => {
           const [line, traces] = [lineOf(bookable), this.#traces(bookable)];

@@ -3,6 +3,7 @@ import { html } from 'lit';
 import { toHex, utf8 } from '../../../base/bytes.ts';
 import type { DocumentId } from '../../../base/ids.ts';
 import { placesMax } from '../../../bookings/booking-sheet.ts';
+import { setOfflineSignUp } from '../../../bookings/held-tickets.ts';
 import { nobleCrypto } from '../../../sync/crypto.ts';
 import { askFor } from '../../../ui/ask.ts';
 import { spanText, type Dated } from '../../../ui/time-span.ts';
@@ -35,6 +36,8 @@ export async function makeSlot(poll: Editing, when: Dated): Promise<void> {
   if (form === undefined) return;
   const sheetId = form.get('sheet') as DocumentId;
   const title = poll.title().read();
+  if (sheetId === newId && !isListed([...sheets, ...removed]))
+    session.valuesOf(newId).transact(document => setOfflineSignUp(document, false));
   if (sheetId === newId && !isListed(sheets))
     session.catalogue.transact(catalogue =>
       isListed(removed)

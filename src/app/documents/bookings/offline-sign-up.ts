@@ -1,0 +1,40 @@
+/** An organiser's controls for the tickets that devices hold (src/bookings/held-tickets.ts). */
+import { html } from 'lit';
+import { deviceOf } from '../../../bookings/booking-sheet.ts';
+import { listed } from '../../../bookings/booking-words.ts';
+import { hasOfflineSignUp, releaseTickets, setOfflineSignUp } from '../../../bookings/held-tickets.ts';
+import { ask, askFor } from '../../../ui/ask.ts';
+import type { MenuItem } from '../../../ui/ws-menu.ts';
+import { deviceNamer } from '../../people/device-name.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
+import type { Editing } from '../editing.ts';
+import type { Line } from './line.ts';
+import { words } from './words.ts';
+
+export function holdersOfTickets(session: SpaceSession, tickets: readonly string[]): string {
+  const nameOf = deviceNamer(session);
+  const devices = tickets.flatMap(name => deviceOf(name) ?? []);
+  return listed([...new Set(devices.map(device => nameOf(device) ?? words.someone))]);
+}
+
+export function offlineSignUpItem({ values }: Editing): MenuItem {
+  const { menu, field, question } = words.offlineSignUp;
+  const choose = async (): Promise<void> => {
+    const isOn = hasOfflineSignUp(values.document);
+    const form = await askFor(
+      question,
+      html`<label class="tick whole"><input name="on" type="checkbox" ?checked=${isOn} />${field}</label>`,
+    );
+    if (form !== undefined) values.transact(document => setOfflineSignUp(document, form.has('on')));
+  };
+  return { label: menu, run: () => void choose() };
+}
+
+export function releaseItems({ session, values }: Editing, { held }: Line): MenuItem[] {
+  const { release, releaseQuestion } = words.offlineSignUp;
+  const confirm = async (): Promise<void> => {
+    if (await ask(releaseQuestion(held.length, holdersOfTickets(session, held))))
+      values.transact(document => releaseTickets(document, held));
+  };
+  return held.length === 0 ? [] : [{ label: release, run: () => void confirm() }];
+}

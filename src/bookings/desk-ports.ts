@@ -1,0 +1,45 @@
+/** What `WishDesk` needs from the runtime, the Lab or a test. */
+import type { DeviceId, DocumentId } from '../base/ids.ts';
+import type { Document } from '../crdt/document/document.ts';
+import type { GroupView } from '../replica/group/view.ts';
+
+export interface SheetValues {
+  readonly document: Document;
+  transact(edits: (document: Document) => void): void;
+  subscribe(notify: () => void): () => void;
+}
+
+/** The booking sheets of a space. */
+export interface Sheets {
+  /** `isShown`: it is not deleted. */
+  list(): readonly { readonly documentId: DocumentId; readonly isShown: boolean }[];
+  /** Notifies when the list may have changed. */
+  subscribe(notify: () => void): () => void;
+  valuesOf(documentId: DocumentId): SheetValues;
+}
+
+/** On the monotonic clock. */
+export interface Timers {
+  nowMs(): number;
+  after(ms: number, run: () => void): void;
+}
+
+/** The device that submits. */
+export interface Asker {
+  readonly deviceId: DeviceId;
+  readonly group: { view(): GroupView | undefined };
+  readonly holdMs: number;
+  /** Whether another device is online, and so hears from the group directly. */
+  isHere(device: DeviceId): boolean;
+  /** The place that an earlier epoch confirmed for a request, by the decider's record. */
+  placeBefore?(wish: string): number | undefined;
+  /** The conflicts that the decider's record shows. */
+  conflicts?(): GroupView['conflicts'];
+  /** The devices that a lock has removed, once all that they wrote before it has arrived. */
+  removed?(): readonly DeviceId[];
+  /** Milliseconds since 1970. This device promotes nobody from the waiting list of a slot that is over. */
+  wallMs?(): number;
+}
+
+export const isOnline = (asker: Asker, device: DeviceId | undefined): boolean =>
+  device !== undefined && (device === asker.deviceId || asker.isHere(device));

@@ -1,0 +1,17 @@
+/** Offline sign-up: whether devices hold some of a sheet's tickets, and how an organiser takes them back (BOOK4). */
+import type { Document } from '../crdt/document/document.ts';
+
+/** True unless it was turned off, as for the sheets of earlier versions. */
+export const hasOfflineSignUp = (document: Document): boolean => document.root.get('offlineSignUp') !== false;
+
+export function setOfflineSignUp(document: Document, isOn: boolean): void {
+  if (hasOfflineSignUp(document) !== isOn) document.root.set('offlineSignUp', isOn);
+}
+
+/** Any member then cancels those of `tickets` that the sheet still has no request for. */
+export function releaseTickets(document: Document, tickets: readonly string[]): void {
+  for (const name of tickets) document.map('releasedTickets').set(name, true);
+}
+
+export const releasedTickets = (document: Document): readonly string[] =>
+  document.map('releasedTickets').keys();

@@ -1,0 +1,242 @@
+/** Submits the open requests of one sheet. It owns the timers and the calls to the group; wish-planner.ts chooses. */
+import { isGuestId, type DocumentId } from '../base/ids.ts';
+import type { Document } from '../crdt/document/document.ts';
+import type { GroupClient, WishState } from '../replica/group/client.ts';
+import { releaseKeyOf } from '../replica/group/person-keys.ts';
+import { answerIn, readAnswer, writeAnswer } from './answers.ts';
+import {
+  confirmWish,
+  deviceOf,
+  earlier,
+  readBookables,
+  withdrawWish,
+  type Bookable,
+  type Wish,
+} from './booking-sheet.ts';
+import { DateClaims } from './date-claims.ts';
+import { isOnline, type Asker, type SheetValues, type Timers } from './desk-ports.ts';
+import { bookWithinPlaces } from './fewer-places.ts';
+import { hasOfflineSignUp } from './held-tickets.ts';
+import { jointBookings, nextStep } from './together.ts';
+import { WishIndex } from './wish-index.ts';
+import { planSubmissions, type OpenRequest, type Supply } from './wish-planner.ts';
+
+/** After a submission that was refused or got no answer. */
+const retryMs = 2000;
+/** An author has this long to submit a request. Then any device does. */
+const leftToAuthorMs = 5000;
+/** An online device has this long to return a ticket. It may never do so: a copied store forgets its tickets. */
+const returnWithinMs = 10_000;
+
+type Edit = (document: Document) => void;
+
+export class SheetDesk {
+  readonly values: SheetValues;
+  readonly index: WishIndex;
+  readonly claims: DateClaims;
+  readonly close: () => void;
+  readonly #documentId: DocumentId;
+  readonly #asker: Asker;
+  readonly #timers: Timers;
+  readonly #wake: (afterMs: number) => void;
+  #bookables = new Map<string, Bookable>();
+  /** Every request that may need work. One leaves when it needs none, and returns when it or a slot changes. */
+  readonly #open = new Map<string, Wish>();
+  /** The joint bookings that have not ended. */
+  #joint: readonly (readonly Wish[])[] = [];
+  readonly #attempts = new Map<string, 'in-flight' | 'backing-off'>();
+  readonly #deadlinesMs = new Map<string, number>();
+
+  /** `look` asks for another call of `submit`. */
+  constructor(documentId: DocumentId, values: SheetValues, asker: Asker, timers: Timers, look: () => void) {
+    this.values = values;
+    this.#documentId = documentId;
+    this.#asker = asker;
+    this.#timers = timers;
+    this.#wake = afterMs => timers.after(afterMs, look);
+    this.index = new WishIndex(values.document, documentId);
+    this.claims = new DateClaims(values.document, documentId, this.#wake);
+    const unsubscribe = values.subscribe(look);
+    this.close = () => {
+      unsubscribe();
+      this.index.close();
+    };
+  }
+
+  /** Reads the changes of the sheet. Returns whether its slots may have changed. */
+  update(): boolean {
+    const { type, wishes } = this.index.update();
+    if (type === 'reset') {
+      const bookables = readBookables(this.values.document, this.#documentId);
+      this.#bookables = new Map(bookables.map(one => [one.resource, one]));
+      this.#joint = jointBookings(wishes.toSorted(earlier));
+      this.#open.clear();
+      this.claims.readDates();
+    }
+    for (const wish of wishes) this.#open.set(wish.name, wish);
+    this.claims.readRequests(wishes);
+    return type === 'reset';
+  }
+
+  /** Nothing is submitted without a leader: requests would queue in the order of their arrival. */
+  submit(client: GroupClient, hasLeader: boolean): void {
+    const { postponed, edits } = this.#advanceJointBookings(client);
+    const open = [...this.#open.values()].sort(earlier);
+    if (hasLeader) {
+      const inherited = open.filter(
+        wish => this.#inheritedPlace(client, wish) !== undefined && this.#isBookable(client, wish),
+      );
+      const resources = new Set(inherited.map(({ resource }) => resource));
+      this.claims.settle(client, this.#timers.nowMs(), this.#asker.wallMs?.() ?? 0, resources, open);
+    }
+    const requests: OpenRequest[] = [];
+    for (const wish of open)
+      if (this.#needsWork(client, wish)) {
+        const request = postponed.has(wish.name) ? undefined : this.#requestOf(client, wish);
+        if (request !== undefined) requests.push(request);
+      } else if (hasLeader) this.#open.delete(wish.name);
+    if (hasLeader) {
+      for (const request of planSubmissions(requests, resource => this.#supplyOf(client, resource)))
+        this.#send(client, request);
+      edits.push(...this.claims.corrections(client, open));
+    }
+    if (edits.length > 0) this.values.transact(document => edits.forEach(edit => edit(document)));
+  }
+
+  #needsWork(client: GroupClient, wish: Wish): boolean {
+    // Only its author asks for a hold.
+    const isHold = wish.isHeld && !wish.isWanted && !wish.isWithdrawn;
+    if (isHold && wish.deviceId !== this.#asker.deviceId) return false;
+    return needsDecision(wish, client.wish(wish.name)) || unrecordedRelease(client, wish) !== undefined;
+  }
+
+  /** Undefined if it cannot be submitted as the sheet is now. */
+  #requestOf(client: GroupClient, stored: Wish): OpenRequest | undefined {
+    const state = client.wish(stored.name);
+    const place = this.#inheritedPlace(client, stored);
+    const isInherited = place !== undefined;
+    const wish = state === undefined && !isInherited ? this.claims.route(stored) : stored;
+    if (wish === undefined) return undefined;
+    if (state === undefined && (wish.isWithdrawn || !this.#isBookable(client, wish))) return undefined;
+    const progress =
+      this.#attempts.get(wish.name) ??
+      (!isInherited && this.#isLeftToAuthor(wish) ? 'left-to-author' : 'ready');
+    return { wish: isInherited ? { ...wish, place } : wish, state, isInherited, progress };
+  }
+  #inheritedPlace(client: GroupClient, { name, isWithdrawn }: Wish): number | undefined {
+    return isWithdrawn || client.wish(name) !== undefined ? undefined : this.#asker.placeBefore?.(name);
+  }
+  #isBookable(client: GroupClient, { place, resource }: Wish): boolean {
+    return place <= (this.#bookables.get(resource)?.places ?? -1) && client.hasRoom(resource);
+  }
+  #isLeftToAuthor({ name, deviceId, isWanted, isWithdrawn }: Wish): boolean {
+    if (deviceId === this.#asker.deviceId || isGuestId(deviceId)) return false;
+    return this.#isWithin([name, isWanted, isWithdrawn].join(), leftToAuthorMs);
+  }
+  /** True until `ms` after the first call with this key. */
+  #isWithin(key: string, ms: number): boolean {
+    const nowMs = this.#timers.nowMs();
+    const deadlineMs = this.#deadlinesMs.get(key);
+    if (deadlineMs !== undefined) return nowMs < deadlineMs;
+    this.#deadlinesMs.set(key, nowMs + ms);
+    this.#wake(ms);
+    return true;
+  }
+
+  #supplyOf(client: GroupClient, resource: string): Supply {
+    const { places = 0, kind } = this.#bookables.get(resource) ?? {};
+    const owners = client.owners(resource);
+    const free = Math.max(0, places - owners.size);
+    const devices = client.devices();
+    const held = kind === 'tickets' ? [...owners.values()].filter(name => !this.index.wishes.has(name)) : [];
+    // Devices return their tickets when fewer places are free than there are devices (AGREE21).
+    const due = free < devices && hasOfflineSignUp(this.values.document) ? held : [];
+    const returning = due.filter(
+      name => isOnline(this.#asker, deviceOf(name)) && this.#isWithin(name, returnWithinMs),
+    );
+    const isOffered = client.offered(resource) === places;
+    return { free, isOffered, held: held.length, isReturning: returning.length > 0, devices };
+  }
+
+  /** Returns the parts that must not be submitted now, and the edits of the sheet (together.ts). */
+  #advanceJointBookings(client: GroupClient): { postponed: Set<string>; edits: Edit[] } {
+    const postponed = new Set<string>();
+    const edits: Edit[] = [];
+    this.#joint = this.#joint.filter(parts => {
+      const step = nextStep(
+        parts,
+        name => client.wish(name),
+        wish => this.#isBookable(client, wish),
+      );
+      if (step.type === 'hold')
+        for (const { name } of parts) if (name !== step.next.name) postponed.add(name);
+      if (!('parts' in step)) return step.type !== 'ended';
+      const isOwn = parts.every(({ deviceId }) => deviceId === this.#asker.deviceId);
+      // Only its author commits to it. Anybody frees the places of one that has failed.
+      const mayEdit = isOwn || (step.type === 'withdraw' && !this.#isLeftToAuthor(step.parts[0] as Wish));
+      for (const { name } of step.parts) {
+        postponed.add(name);
+        if (mayEdit)
+          edits.push(document => (step.type === 'want' ? confirmWish : withdrawWish)(document, name));
+      }
+      return true;
+    });
+    return { postponed, edits };
+  }
+
+  #send(client: GroupClient, { wish, state }: OpenRequest): void {
+    const { name, resource, place } = wish;
+    const answered = ({ ok }: { readonly ok: boolean }): void =>
+      ok ? this.#finish(client, wish) : this.#backOff(name);
+    this.#attempts.set(name, 'in-flight');
+    // This goes first, so that no booking is cancelled without a record of who released it.
+    const release = unrecordedRelease(client, wish);
+    if (release !== undefined) client.put(releaseKeyOf(name), release, answered);
+    if (wish.isWithdrawn) client.cancel(name, answered);
+    else if (state !== undefined) client.confirm(name, answered);
+    else {
+      const places = Math.max(place, this.#bookables.get(resource)?.places ?? 0);
+      const ttlMs = wish.isHeld && !wish.isWanted ? this.#asker.holdMs : undefined;
+      const supply = place === 0 && wish.waitsForTickets ? this.#supplyOf(client, resource) : undefined;
+      const ifFull =
+        supply !== undefined && supply.held > 0 && supply.free < supply.devices ? 'wait' : 'refuse';
+      bookWithinPlaces(client, ifFull, name, { resource, places, place, ttlMs }, answer =>
+        answered({ ok: answer.ok && answer.value.type !== 'refused' }),
+      );
+    }
+  }
+  #backOff(name: string): void {
+    this.#attempts.set(name, 'backing-off');
+    this.#timers.after(retryMs, () => {
+      this.#attempts.delete(name);
+      this.#wake(0);
+    });
+  }
+  /** An absent author gets the answer through the sheet, since older versions do not read the decider's record. */
+  #finish(client: GroupClient, { name, deviceId }: Wish): void {
+    this.#attempts.delete(name);
+    if (isOnline(this.#asker, deviceId)) return;
+    const view = this.#asker.group.view();
+    const answer = answerIn(client.wish(name));
+    if (view === undefined || answer === undefined) return;
+    if (readAnswer(this.values.document, name, view)?.type === answer.type) return;
+    this.values.transact(document => writeAnswer(document, name, answer, view));
+  }
+}
+
+/** The signed statement of who released it for its author, if the group lacks that. */
+function unrecordedRelease(client: GroupClient, { name, release }: Wish): Uint8Array | undefined {
+  if (release === undefined || client.wish(name) === undefined) return undefined;
+  return client.peek(releaseKeyOf(name)) === undefined ? release : undefined;
+}
+
+export function needsDecision(
+  { isWithdrawn, isHeld, isWanted }: Wish,
+  state: WishState | undefined,
+): boolean {
+  // Even a withdrawn request may have been submitted, and must then be cancelled.
+  if (state === undefined) return true;
+  if (isWithdrawn) return state.type === 'confirmed' || state.type === 'reserved';
+  // An expired hold stays expired: its place may have another owner by now.
+  return state.type === 'reserved' && (isWanted || !isHeld);
+}

@@ -1,0 +1,45 @@
+/** Programs that use `peerloom/workspace` in virtual time. */
+import { MemoryNetwork } from '../../space/process/memory-network.ts';
+import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { Space } from '../../space/space.ts';
+import { openWorkspace, type Workspace } from '../../workspace/workspace.ts';
+import { VirtualDevice } from './device.ts';
+import { VirtualWorld } from './world.ts';
+
+export interface Program {
+  readonly space: Space;
+  readonly workspace: Workspace;
+}
+
+/** All that `open` opens are in one space, and the first decides. */
+export function withPrograms<Result>(
+  roundTripMs: number,
+  story: (open: (name: string) => Promise<Program>, world: VirtualWorld) => Promise<Result>,
+): Promise<Result> {
+  const world = new VirtualWorld(1);
+  world.network.links = new MemoryNetwork(task => world.at(world.nowMs + roundTripMs / 2, task));
+  let link: string | undefined;
+  const open = async (name: string): Promise<Program> => {
+    const device = new VirtualDevice(world, name, link);
+    const platform = await device.openPlatform();
+    const openRuntime: Parameters<typeof Space.open>[0] = async options => {
+      const runtime = await SpaceRuntime.open(platform, options);
+      // `Space` imports its services before it starts the runtime.
+      const start = runtime.start.bind(runtime);
+      world.pauseFor(
+        new Promise<void>(resume => {
+          runtime.start = () => {
+            resume();
+            return start();
+          };
+        }),
+      );
+      return runtime;
+    };
+    const space = await Space.open(openRuntime, { store: true });
+    device.runtime = space.internals.runtime;
+    link ??= space.link;
+    return { space, workspace: await openWorkspace(space) };
+  };
+  return world.run(() => story(open, world));
+}

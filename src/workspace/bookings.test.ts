@@ -1,0 +1,39 @@
+/** Programs book in virtual time, on a line with round trips of 0.6 s. */
+import { expect, test } from 'vitest';
+import { withPrograms } from '../sim/year/programs.ts';
+
+const roundTripMs = 600;
+
+test('[BOOK2] simultaneous requests get the places in the order of their calls, within a few round trips', () =>
+  withPrograms(roundTripMs, async (open, world) => {
+    const { workspace } = await open('Ana');
+    workspace.create('bookings', 'Trip', { offlineSignUp: false }).addSlot('Bus', { places: 20 });
+    const [bo, cy] = [await open('Bo'), await open('Cy')];
+    await world.sleep(20_000);
+    // With offline sign-up, Cy would leave with a ticket.
+    await cy.space.close();
+    const sheet = bo.workspace.open('bookings', 'Trip');
+    const fromMs = world.nowMs;
+    const outcomes = await Promise.all(Array.from({ length: 40 }, () => sheet.book('Bus')));
+    expect(outcomes.map(one => (one.status === 'confirmed' ? one.place : one.status))).toEqual(
+      outcomes.map((_, at) => (at < 20 ? at + 1 : 'taken')),
+    );
+    expect(world.nowMs - fromMs).toBeLessThan(6 * roundTripMs);
+  }));
+
+test('[BOOK1] a clock that is behind does not put a request before one that its device has seen', () =>
+  withPrograms(roundTripMs, async (open, world) => {
+    const ana = await open('Ana');
+    ana.workspace.create('bookings', 'Club').addSlot('Court');
+    const others = [await open('Bo'), await open('Cy')];
+    await world.sleep(20_000);
+    await ana.space.close();
+    const sheets = others.map(({ workspace }) => workspace.open('bookings', 'Club'));
+    const ids = [];
+    for (const sheet of sheets) {
+      ids.push(await sheet.request('Court'));
+      await world.sleep(3000);
+      world.skippedMs -= 86_400_000;
+    }
+    for (const sheet of sheets) expect(sheet.toJSON().slots[0]?.bookings.map(({ id }) => id)).toEqual(ids);
+  }));

@@ -1,7 +1,7 @@
 /** Guest links on whole runtimes in virtual time. The stand-in cipher hides nothing; formats.test.ts has the real one. */
 import { expect, test } from 'vitest';
 import { firstPageIdOf, type DocumentId } from '../base/ids.ts';
-import { readBookings, sheetTree } from '../bookings/booking-sheet.ts';
+import { addBookable, readBookings, sheetTree } from '../bookings/booking-sheet.ts';
 import { diskOf, mailboxesOf } from '../sim/year/erasures.ts';
 import { itemsOf, openAsGuest } from '../sim/year/guest.ts';
 import { addGuestDocuments, pollId, shiftsId } from '../sim/year/guests.ts';
@@ -9,7 +9,7 @@ import { Member } from '../sim/year/member.ts';
 import type { VirtualWorld } from '../sim/year/world.ts';
 import { dayMs, inClub, keepOnly, visit } from '../space/services/club.testing.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
-import { encodeSpan } from '../ui/time-span.ts';
+import { datedTitle, encodeSpan } from '../ui/time-span.ts';
 import { removeDocument } from '../workspace/model/catalogue.ts';
 import { addAnswer, pollTree, readPoll } from '../workspace/model/poll.ts';
 import type { GuestClient } from './client.ts';
@@ -528,4 +528,54 @@ test('[GUEST9] guests’ visits keep the view, the inbox and the queue, and an u
     for (const days of [59, 59]) expect(await after(days)).toEqual(['open', 1, 1]);
     expect(await after(ana.guests.keptDays + 1)).toEqual(['missing', 0, 0]);
   }),
+);
+
+test('[GUEST17] a member whose clock is a year ahead hides no slot, refuses no request and cancels no booking', () =>
+  withLink(shiftsId, async ({ ana, bo, world, link, pia, settle }) => {
+    await book(pia, 0);
+    await settle();
+    await ana.runtime.close();
+    const sue = await openAsGuest(world, link);
+    await book(sue, 0, 'Sue');
+    bo.clockOffsetMs = 365 * dayMs;
+    await bo.visit();
+    await settle(sue);
+    expect(itemsOf(pia)).toHaveLength(3);
+    expect(statesOf(pia, sue)).toEqual(['confirmed', 'received']);
+    await bo.runtime.close();
+    await book(pia, 2);
+    await ana.visit();
+    await settle();
+    expect(statesOf(pia)).toEqual(['confirmed', 'confirmed']);
+  }));
+
+test(
+  '[GUEST17] past bookings make room in an answer, and stay although a member’s clock is a year behind',
+  rest,
+  () =>
+    withLink(shiftsId, async ({ ana, world, pia, settle }) => {
+      const { document } = valuesOf(ana, shiftsId);
+      valuesOf(ana, shiftsId).transact(() => {
+        for (let day = 2; day < 22; day++) {
+          const startMs = Date.UTC(2030, 0, day, 9);
+          const when = { startMs, endMs: startMs + 3_600_000, zone: 'UTC', isAllDay: false, label: 'Court' };
+          addBookable(document, { title: datedTitle(when), kind: 'slot', places: 1, when });
+        }
+      });
+      await settle();
+      for (let at = 0; at < guestLimits.requestsPerGuest; at++) await book(pia, at);
+      await settle();
+      world.skippedMs += 30 * dayMs;
+      await settle();
+      await ana.runtime.close();
+      expect(await book(pia, 20)).toBe(true);
+      ana.clockOffsetMs = -365 * dayMs;
+      await ana.visit();
+      await settle();
+      const confirmed = () => ana.runtime.replica.group?.machine?.confirmed();
+      expect(confirmed()).toHaveLength(21);
+      await pia.cancel('Pia', pia.requests.at(-1)!);
+      await settle();
+      expect(confirmed()).toHaveLength(20);
+    }),
 );

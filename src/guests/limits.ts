@@ -9,7 +9,7 @@ export const guestLimits = {
   /** Each adds to the history of the space. */
   revisions: 100,
   pollAnswers: 100,
-  /** Those that are not over. */
+  /** In a view. Past ones are left out to make room. */
   slots: 500,
   requestsPerGuest: 20,
   /** By all guests of a sheet. The group never forgets a request, and keeps 65,536. */

@@ -1,12 +1,13 @@
 /** From the inbox into a poll or sheet: which answers count, in which order, and the ballots and wishes that follow. */
 import type { DocumentId } from '../../base/ids.ts';
+import type { Decisions } from '../../bookings/booking-sheet.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { SignedAnswer } from '../sealed-answer.ts';
-import { isClosed, type View } from '../view.ts';
+import { isClosed, receiptKeyOf, type View } from '../view.ts';
 import type { LinkMailboxes } from './link-mailboxes.ts';
 import { ballotReconciler, pollTitleRecorder } from './poll.ts';
 import { deleteSuperseded, hasRoom, readGuests, revisionOf, storeAnswer } from './records.ts';
-import { sheetTitleRecorder, wishReconciler, type NewWish } from './sheet.ts';
+import { keptWishes, sheetTitleRecorder, wishReconciler, type NewWish } from './sheet.ts';
 
 /** A document that guests can answer. */
 export interface Answerable {
@@ -14,6 +15,7 @@ export interface Answerable {
   readonly documentId: DocumentId;
   readonly document: Document;
   readonly transact: (edit: () => unknown) => void;
+  readonly decisions: Decisions;
   readonly nowMs: number;
 }
 
@@ -64,15 +66,20 @@ export function storeAnswers(target: Answerable, mailboxes: LinkMailboxes, earli
     if (isDue(signed))
       transact(() => {
         const askedMs = signed.answer.requests.map(request => firstMs + line.indexOf(request));
-        storeAnswer(document, signed, firstMs + line.length + at, askedMs);
+        const kept = keptWishes(
+          document,
+          signed,
+          viewAt(signed.answer.view)?.receipts[receiptKeyOf(signed.id)],
+        );
+        storeAnswer(document, signed, firstMs + line.length + at, askedMs, kept);
         recordTitles(signed);
       });
 }
 
 /** GUEST5. */
-export function reconcile({ kind, document, documentId, transact, nowMs }: Answerable): void {
+export function reconcile({ kind, document, documentId, transact, decisions, nowMs }: Answerable): void {
   const ballots = kind === 'poll' ? ballotReconciler(document) : undefined;
-  const wishes = kind === 'bookings' ? wishReconciler(document, documentId, nowMs) : undefined;
+  const wishes = kind === 'bookings' ? wishReconciler(document, documentId, decisions, nowMs) : undefined;
   const added: NewWish[] = [];
   for (const guest of readGuests(document))
     transact(() => {

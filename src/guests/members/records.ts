@@ -14,6 +14,8 @@ export interface Guest extends GuestAnswer {
   readonly receivedMs: number;
   /** For each request, a time that gives its place in line. Answers that 1.1 took in have none. */
   readonly askedMs?: readonly number[];
+  /** Wishes that stand although the answer lacks them (GUEST17). Undefined if a version before 1.3 took it in. */
+  readonly kept?: readonly Value[] | undefined;
   /** Then its answer is empty. */
   readonly isRemoved: boolean;
 }
@@ -32,13 +34,20 @@ export function readGuest(document: Document, id: DeviceId): Guest | undefined {
   const key = versions.keys().at(-1);
   if (key === undefined) return undefined;
   if (key.endsWith(removal))
-    return { ...blankAnswer, id, revision: revisionOf(document, id), receivedMs: 0, isRemoved: true };
+    return {
+      ...blankAnswer,
+      id,
+      revision: revisionOf(document, id),
+      receivedMs: 0,
+      kept: [],
+      isRemoved: true,
+    };
   const value = versions.get(key);
-  const [json, receivedMs, times] = Array.isArray(value) ? (value as readonly Value[]) : [];
+  const [json, receivedMs, times, kept] = Array.isArray(value) ? (value as readonly Value[]) : [];
   const askedMs = Array.isArray(times) && times.every(time => typeof time === 'number') ? times : [];
   const answer = typeof json === 'string' ? parseAnswer(json) : undefined;
   return answer && typeof receivedMs === 'number'
-    ? { ...answer, id, receivedMs, askedMs, isRemoved: false }
+    ? { ...answer, id, receivedMs, askedMs, kept: Array.isArray(kept) ? kept : undefined, isRemoved: false }
     : undefined;
 }
 
@@ -77,10 +86,11 @@ export function storeAnswer(
   { id, answer, hash }: SignedAnswer,
   receivedMs: number,
   askedMs: readonly number[],
+  kept: readonly string[],
 ): void {
   guestsOf(document)
     .map(id)
-    .set(keyOf(answer.revision, hash), [JSON.stringify(answer), receivedMs, askedMs]);
+    .set(keyOf(answer.revision, hash), [JSON.stringify(answer), receivedMs, askedMs, kept]);
 }
 
 /** GUEST10. */

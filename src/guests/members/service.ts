@@ -419,6 +419,7 @@ export class GuestService implements Service {
       await this.#sources.mailbox.catchUp();
       signal.throwIfAborted();
       if (!entryOf(this.#catalogue.document, id).has('secret')) return;
+      this.#reconcile(documentId);
       storeAnswers(target, mailboxes, seen);
       this.#reconcile(documentId);
     }
@@ -450,6 +451,7 @@ export class GuestService implements Service {
         kind,
         documentId,
         document,
+        decisions: this.#sources.decisions,
         nowMs: this.#wallMs,
         transact: edit => this.#transact(documentId, edit),
       }

@@ -5,23 +5,26 @@ import {
   confirmedOf,
   ownersOf,
   readBookings,
+  turnAfter,
   withdrawWish,
+  type Bookable,
   type Decisions,
 } from '../../bookings/booking-sheet.ts';
 import { conflictsIn } from '../../bookings/conflicts.ts';
 import type { Document } from '../../crdt/document/document.ts';
+import { byTime } from '../../ui/time-span.ts';
 import { formerTitle, recordAgreed } from '../../workspace/model/agreed.ts';
 import { limitOf } from '../../workspace/model/allowance.ts';
 import type { Directory } from '../../workspace/model/people.ts';
 import { isPast, readSheet, waitersIn } from '../../workspace/model/sheet.ts';
 import { nodeHashOf, requestKeyOf, type GuestRequest } from '../answer.ts';
 import { guestLimits } from '../limits.ts';
-import type { RequestState, Slot } from '../view.ts';
+import type { Receipt, RequestState, Slot } from '../view.ts';
 import { hashOf } from '../keys.ts';
 import type { SignedAnswer } from '../sealed-answer.ts';
 import { formerTitleIn, itemIdsOf, itemOf, type ViewLookup } from './items.ts';
-import { copyName, plainName, profileOf, type Guest } from './records.ts';
-import type { Shown, Unfit } from './views.ts';
+import { copyName, plainName, profileOf, readGuest, type Guest } from './records.ts';
+import type { PastSlots, Shown, Unfit } from './views.ts';
 
 /** Every writer derives the same name, and the group decides a name once (GUEST5). */
 const wishNameOf = ({ id }: Pick<Guest, 'id'>, request: GuestRequest): string =>
@@ -52,8 +55,29 @@ export function sheetTitleRecorder(
   };
 }
 
+/**
+ * The wishes that a new answer lacks although its guest has not cancelled them (GUEST17). A page builds
+ * each answer from its `receipt`, so it cannot cancel what that left out.
+ */
+export function keptWishes(
+  document: Document,
+  { id, answer }: SignedAnswer,
+  receipt: Receipt | undefined,
+): string[] {
+  const listed = new Set(receipt?.requests?.map(requestKeyOf));
+  const seen = (readGuest(document, id)?.requests ?? []).filter(
+    request => request.since > (receipt?.revision ?? 0) || listed.has(requestKeyOf(request)),
+  );
+  const known = new Set([...seen, ...answer.requests].map(request => wishNameOf({ id }, request)));
+  const wishes = document.map('wishes');
+  return wishes
+    .keys()
+    .filter(name => name.startsWith(id) && !known.has(name) && wishes.map(name).get('withdrawn') !== true);
+}
+
 export interface NewWish {
   readonly wallMs: number;
+  /** Call them in the order of `wallMs`. */
   readonly add: () => void;
 }
 
@@ -61,14 +85,14 @@ export interface NewWish {
 export function wishReconciler(
   document: Document,
   documentId: DocumentId,
+  decisions: Decisions,
   nowMs: number,
 ): (guest: Guest) => NewWish[] {
   const { bookables, wishes } = readBookings(document, documentId);
-  const coming = bookables.filter(slot => !isPast(slot, nowMs));
-  const slots = new Map(coming.flatMap(slot => itemIdsOf(slot).map(id => [id, slot] as const)));
-  const nodes = new Set([...slots.keys()].map(nodeHashOf));
-  const over = new Set(bookables.flatMap(slot => (isPast(slot, nowMs) ? slot.resource : [])));
+  const slots = new Map(bookables.flatMap(slot => itemIdsOf(slot).map(id => [id, slot] as const)));
+  const byNode = new Map([...slots].map(([id, slot]) => [nodeHashOf(id), slot]));
   let room = guestLimits.requests - wishes.filter(({ deviceId }) => isGuestId(deviceId)).length;
+  let nextTurn = turnAfter(wishes, decisions, 0) ?? 0;
   return guest => {
     const own = wishes.filter(({ deviceId }) => deviceId === guest.id);
     const asked = new Map(guest.requests.map(request => [wishNameOf(guest, request), request]));
@@ -77,36 +101,60 @@ export function wishReconciler(
       guest,
       own.map(({ name }) => name),
     );
-    // Receipts leave out slots that are over, so later answers do too. Those bookings stay.
+    // Earlier versions store no list. Their receipts left out the slots that were over.
+    const isKept = (name: string, resource: string): boolean =>
+      guest.kept?.includes(name) ??
+      bookables.some(slot => slot.resource === resource && isPast(slot, guest.receivedMs));
     for (const { name, isWithdrawn, resource } of own)
-      if (!isWithdrawn && !asked.has(name) && (guest.isRemoved || !over.has(resource)))
-        withdrawWish(document, name);
-    const counting = [...asked].filter(([, { item }]) => nodes.has(nodeHashOf(item)));
-    const absent = counting.filter(([name]) => !document.map('wishes').has(name));
-    let allowed = limitPerGuest(document) - (counting.length - absent.length);
+      if (!isWithdrawn && !asked.has(name) && !isKept(name, resource)) withdrawWish(document, name);
+    const isComing = ({ item }: GuestRequest): boolean => {
+      const slot = byNode.get(nodeHashOf(item));
+      return slot !== undefined && !isPast(slot, nowMs);
+    };
+    const absent = [...asked].filter(([name]) => !document.map('wishes').has(name));
+    const counted = [...asked].filter(
+      ([name, request]) => document.map('wishes').has(name) && isComing(request),
+    );
+    let allowed = limitPerGuest(document) - counted.length;
     const added: NewWish[] = [];
     for (const [name, request] of absent) {
       const bookable = slots.get(request.item);
-      if (bookable === undefined || request.place > bookable.places || allowed <= 0 || room <= 0) continue;
+      if (bookable === undefined || request.place > bookable.places || room <= 0) continue;
+      if (isComing(request) && allowed <= 0) continue;
       const place = { slot: 1, tickets: 0, seats: request.place }[bookable.kind];
       const wallMs = guest.askedMs?.[guest.requests.indexOf(request)] ?? guest.receivedMs;
       const add = (): void => {
+        const turn = Math.max(wallMs, nextTurn);
+        nextTurn = turn + 1;
         addWish(document, {
           ...profileOf(guest),
           deviceId: guest.id,
           bookable,
           place,
           wallMs,
+          turn: turn === wallMs ? undefined : turn,
+          waitsForTickets: true,
           random: name,
         });
         recordAgreed(document, bookable.id, name, formerTitle(document, bookable.id, name) ?? bookable.title);
       };
       added.push({ wallMs, add });
-      allowed--;
+      if (isComing(request)) allowed--;
       room--;
     }
     return added;
   };
+}
+
+/**
+ * Leaves out past slots, the earliest first, until at most `max` slots remain. This clock may be wrong, so it hides
+ * nothing that fits: each guest's page hides what is over by its own clock (GUEST17). `slots` are in the order of time.
+ */
+function withoutOldest(slots: readonly Bookable[], max: number, nowMs: number): Bookable[] {
+  const dropped = new Set(
+    slots.filter(slot => isPast(slot, nowMs)).slice(0, Math.max(0, slots.length - max)),
+  );
+  return slots.filter(slot => !dropped.has(slot));
 }
 
 export function showSheet(
@@ -115,10 +163,11 @@ export function showSheet(
   directory: Directory,
   decisions: Decisions,
   nowMs: number,
+  past: PastSlots,
 ): Shown | Unfit {
   const sheet = readSheet(document, documentId, directory, decisions);
-  const coming = sheet.bookables.filter(slot => !isPast(slot, nowMs));
-  if (coming.length > guestLimits.slots) return 'too-large';
+  const published = withoutOldest(sheet.bookables, past === 'with-past' ? guestLimits.slots : 0, nowMs);
+  if (published.length > guestLimits.slots) return 'too-large';
   const wishes = new Map(sheet.wishes.map(wish => [wish.name, wish]));
   const waiters = waitersIn(document, documentId, decisions, directory);
   const conflicts = conflictsIn(document, documentId, [], resource => decisions.owners(resource));
@@ -126,7 +175,7 @@ export function showSheet(
     sheet.bookables.flatMap(slot => itemIdsOf(slot).map(id => [nodeHashOf(id), slot] as const)),
   );
   const deleted = new Map(sheet.deleted.map(slot => [nodeHashOf(itemOf(slot).id), slot]));
-  const items = coming.map((slot): Slot => {
+  const items = published.map((slot): Slot => {
     const owners = ownersOf(decisions, slot);
     const booked = showsNames ? [...confirmedOf(decisions, slot, name => wishes.get(name)).values()] : [];
     return {
@@ -151,15 +200,28 @@ export function showSheet(
     if (conflicts.some(({ wish, owner }) => wish === name || owner === name)) return 'conflict';
     return decided === 'confirmed' || decided === 'taken' ? decided : 'received';
   };
+  /** A guest's next answer repeats these, and needs room for new requests. */
+  const listedFor = (guest: Guest): GuestRequest[] => {
+    const slotOf = ({ item }: GuestRequest) => byNode.get(nodeHashOf(item));
+    const own = guest.requests.flatMap(request => slotOf(request) ?? []).sort(byTime);
+    const recent = withoutOldest(own, guestLimits.requestsPerGuest / 2, nowMs);
+    return guest.requests.filter(request => {
+      const slot = slotOf(request);
+      if (slot === undefined) return true;
+      return (
+        published.includes(slot) &&
+        (recent.includes(slot) || stateOf(wishNameOf(guest, request)) === 'received')
+      );
+    });
+  };
   return {
     content: { kind: 'sheet', limit: limitPerGuest(document), items },
     receiptOf: (guest, title) => ({
       titleWas: guest.requests
         .map(one => formerTitle(document, undefined, wishNameOf(guest, one), title))
         .find(Boolean),
-      requests: guest.requests.flatMap(request => {
+      requests: listedFor(guest).map(request => {
         const slot = byNode.get(nodeHashOf(request.item));
-        if (slot !== undefined && isPast(slot, nowMs)) return [];
         const shownAs = slot ? itemOf(slot).id : request.item;
         const name = wishNameOf(guest, request);
         const gone = deleted.get(nodeHashOf(request.item));

@@ -21,6 +21,8 @@ export interface Shown {
 /** Why a document cannot be shown to guests. */
 export type Unfit = 'too-large' | 'tally' | 'kind';
 
+export type PastSlots = 'with-past' | 'without-past';
+
 /** A page as it was when a member chose to publish it. */
 export interface PageCopy {
   readonly title: string;
@@ -58,17 +60,23 @@ export interface ViewSource {
   readonly nowMs: number;
 }
 
-function show({ link, catalogue, document, page, directory, decisions, nowMs }: ViewSource): Shown | Unfit {
+function show(
+  { link, catalogue, document, page, directory, decisions, nowMs }: ViewSource,
+  past: PastSlots,
+): Shown | Unfit {
   const kind = catalogue.map('documents').map(link.documentId).get('kind');
   if (kind === 'poll') return showPoll(document, directory, link.showsNames);
-  if (kind === 'bookings') return showSheet(document, link, directory, decisions, nowMs);
+  if (kind === 'bookings') return showSheet(document, link, directory, decisions, nowMs, past);
   if (page === undefined) return 'kind';
   if (JSON.stringify(page).length > guestLimits.pageLength) return 'too-large';
   return { content: { kind: 'page', nodes: page.nodes, atMs: page.atMs }, receiptOf: () => ({}) };
 }
 
 /** The view of an unfit document says only that it is paused (GUEST13). */
-export function viewOf(source: ViewSource): { readonly view: View; readonly unfit?: Unfit } {
+export function viewOf(
+  source: ViewSource,
+  past: PastSlots = 'with-past',
+): { readonly view: View; readonly unfit?: Unfit } {
   const { link, secret, catalogue, document, page, curves, read, bells, nowMs } = source;
   const title = cleanTitle(page?.title ?? catalogue.map('documents').map(link.documentId).get('title'));
   const paused: View = {
@@ -83,7 +91,7 @@ export function viewOf(source: ViewSource): { readonly view: View; readonly unfi
     receipts: {},
     read,
   };
-  const shown = show(source);
+  const shown = show(source, past);
   if (typeof shown === 'string') return { view: paused, unfit: shown };
   // By id, since the order of arrival would tell whose each is.
   const receipts = readGuests(document)
@@ -100,5 +108,8 @@ export function viewOf(source: ViewSource): { readonly view: View; readonly unfi
     ...withoutInvitations({ content: shown.content, receipts: Object.fromEntries(receipts) }),
     ...(shown.content.kind === 'sheet' && bells.length > 0 && { bells }),
   };
-  return fits(view) ? { view } : { view: paused, unfit: 'too-large' };
+  if (fits(view)) return { view };
+  return shown.content.kind === 'sheet' && past === 'with-past'
+    ? viewOf(source, 'without-past')
+    : { view: paused, unfit: 'too-large' };
 }

@@ -23,10 +23,13 @@ export function sheetOf(
   { book, cancel }: Actions,
 ): TemplateResult {
   const { requests, view } = client;
-  // A view may be days old.
-  const slots = items.filter(({ when }) => (when?.endMs ?? Infinity) > Date.now());
+  const isComing = ({ when }: Slot): boolean => (when?.endMs ?? Infinity) > Date.now();
+  const undecidedFor = (slot: Slot): ShownRequest[] =>
+    requests.filter(one => isFor(one, slot) && stands(one) && one.state !== 'confirmed');
+  const slots = items.filter(slot => isComing(slot) || undecidedFor(slot).length > 0);
   const isAtLimit =
-    requests.filter(one => stands(one) && slots.some(slot => isFor(one, slot))).length >= limit;
+    requests.filter(one => stands(one) && slots.some(slot => isComing(slot) && isFor(one, slot))).length >=
+    limit;
   const cancelButton = (request: ShownRequest, title: string): unknown =>
     stands(request)
       ? html`<button type="button" aria-label="${words.cancel}: ${title}" @click=${() => cancel(request)}>
@@ -38,12 +41,12 @@ export function sheetOf(
     const { id, free, places, takenSeats, names } = slot;
     const title = titleOf(slot);
     const own = requests.filter(one => isFor(one, slot));
-    const undecided = own.filter(one => stands(one) && one.state !== 'confirmed');
+    const undecided = undecidedFor(slot);
     const waiting = client.waitingFor(id);
     const askedFor = (seat: number): string =>
       waiting.some(({ place }) => place === seat) ? ` (${words.asked})` : '';
     const pending = waiting.length + undecided.filter(({ state }) => state !== 'conflict').length;
-    const mayBook = book !== undefined && !isAtLimit && free > undecided.length;
+    const mayBook = book !== undefined && isComing(slot) && !isAtLimit && free > undecided.length;
     const seats =
       takenSeats &&
       Array.from({ length: places }, (_, at) => at + 1).filter(

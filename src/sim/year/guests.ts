@@ -236,16 +236,9 @@ export class Guests {
     );
     this.#count('guestChecks');
     if (documentId !== shiftsId) return;
-    const { wishes, bookables } = readBookings(runtime.replica.document(shiftsId), shiftsId);
-    const over = bookables.filter(({ when }) => (when?.endMs ?? 0) <= this.#world.system.clock.wallMs());
+    const { wishes } = readBookings(runtime.replica.document(shiftsId), shiftsId);
     const decided = wishes
-      .filter(
-        wish =>
-          isGuestId(wish.deviceId) &&
-          wish.who.startsWith(name) &&
-          !wish.isWithdrawn &&
-          !over.some(({ resource }) => resource === wish.resource),
-      )
+      .filter(wish => isGuestId(wish.deviceId) && wish.who.startsWith(name) && !wish.isWithdrawn)
       .map(wish => decisions.wish(wish.name)?.type);
     const shown = (wanted: string): number => requests.filter(request => request.state === wanted).length;
     for (const outcome of ['confirmed', 'taken']) {

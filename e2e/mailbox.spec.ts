@@ -533,7 +533,7 @@ for (const commit of ['a7ae960a', 'faf9f73f'])
           })
           .toContain(words);
       }
-      await leave(bo, 'and in the mailbox');
+      await leave(bo, commit === 'a7ae960a' ? 'and in the mailbox' : 'and on the server');
       await leave(ana);
     } finally {
       await released.close();

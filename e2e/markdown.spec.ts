@@ -133,7 +133,7 @@ async function meansHarm(server: AppServer, browser: Browser, texts: typeof heav
   const write = (text: string): Promise<void> =>
     bo.page.evaluate(insert => {
       const page = globalThis.peerloom?.session.page;
-      page?.edit([{ from: page.text().length, to: page.text().length, insert }]);
+      page?.replace(page.text().length, page.text().length, insert);
     }, text);
   await write(hostile);
   await expect(ana.editor.locator('.md-table-box')).toBeVisible();

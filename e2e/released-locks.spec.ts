@@ -279,7 +279,7 @@ test('faf9f73f: waiting guests keep their order, and a personal link shows its b
   const { page } = await Writer.open(await browser.newContext(tall), link);
   await open(page, 'Boat and cabins');
   const canoe = page.getByRole('main').getByRole('listitem').filter({ hasText: 'Canoe' }).first();
-  await expect(canoe.locator('.owner')).toContainText('Tom (guest)');
+  await expect(canoe).toContainText(/Tom \(guest\) asked first[^]*Quin \(guest\) asked/);
   const mia = await browser.newPage();
   await mia.goto(`${url}/guest.html${releasedFragment('faf9f73f', 'mia-sheet')}`);
   await expect(mia.getByRole('main')).toContainText(/Confirmed\.[^]*“Hut” has been changed to “Cabin”/);

@@ -1,11 +1,13 @@
 import type { DocumentId } from '../base/ids.ts';
 import type { TextSession } from './documents.ts';
 import type { Edits } from './edits.ts';
-import { openConflicts } from './pages/conflicts.ts';
+import { markOverwritten, openConflicts, type Conflict } from './pages/conflicts.ts';
 import { withStoredVersions } from './pages/shown-markdown.ts';
 import { clearMoves } from './tables/labels.ts';
 import { ordered, tableOrders } from './tables/order.ts';
 import { diffText } from './text-diff.ts';
+import { inStoredOrder } from './pages/stored-order.ts';
+import { tableLines } from './tables/syntax.ts';
 
 /**
  * A text that several people write at once. Places count UTF-16 code units. It is a separate
@@ -56,25 +58,49 @@ export class SpaceText {
    */
   set(text: string): void {
     checkText(text);
+    const { documents, catalogueId } = this.edits;
+    const { session } = this;
     const stored = this.toString();
-    const drawn = ordered(stored, tableOrders(this.session.crdt()));
-    const wanted = this.#withStoredVersions(text, drawn);
-    const changes = diffText(stored, wanted);
+    const orders = tableOrders(session.crdt());
+    const drawn = ordered(stored, orders);
+    const conflicts = text.includes(' /')
+      ? openConflicts(
+          { catalogue: documents.valuesOf(catalogueId), pageOf: () => session },
+          session.documentId,
+        )
+      : [];
+    const wanted = this.#withStoredVersions(text, drawn, conflicts);
     // An export has its tables in their drawn order. Written back, they must not be rearranged again.
-    const isExport = drawn !== stored && sizeOf(diffText(drawn, wanted)) < sizeOf(changes);
+    const isExport = drawn !== stored && sizeOf(diffText(drawn, wanted)) < sizeOf(diffText(stored, wanted));
+    if (!isExport) {
+      this.edits.run(() => session.write(diffText(stored, wanted)));
+      return;
+    }
+    const rewritten = conflicts.filter(({ to }) =>
+      orders.some(({ from }) => from < to && to < (tableLines(stored, from).at(-1)?.to ?? 0)),
+    );
+    const spelledOut = this.#withStoredVersions(
+      text,
+      drawn,
+      conflicts.filter(one => !rewritten.includes(one)),
+    );
+    const inPlace = inStoredOrder(drawn, orders, wanted);
     this.edits.run(() => {
-      if (isExport) this.session.transact(clearMoves);
-      this.session.write(changes);
+      if (inPlace !== undefined) session.write(diffText(stored, inPlace));
+      if (ordered(this.toString(), tableOrders(session.crdt())) === wanted) return;
+      // The drawn order becomes the stored one. That rewrites the cells, so their versions all stay as text.
+      session.transact(edit => {
+        clearMoves(edit);
+        markOverwritten(
+          edit,
+          rewritten.flatMap(({ keys }) => keys),
+        );
+      });
+      session.write(diffText(this.toString(), spelledOut));
     });
   }
   /** An export spells out every competing version. Written back, they would be drawn a second time. */
-  #withStoredVersions(text: string, drawn: string): string {
-    if (!text.includes(' /')) return text;
-    const { documents, catalogueId } = this.edits;
-    const conflicts = openConflicts(
-      { catalogue: documents.valuesOf(catalogueId), pageOf: () => this.session },
-      this.session.documentId,
-    );
+  #withStoredVersions(text: string, drawn: string, conflicts: readonly Conflict[]): string {
     const reduced = withStoredVersions(this.session.crdt(), conflicts, text);
     return reduced !== text && sizeOf(diffText(drawn, reduced)) < sizeOf(diffText(drawn, text))
       ? reduced

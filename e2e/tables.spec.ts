@@ -156,11 +156,11 @@ for (const [version, commit] of [
         await today.switchNetwork(true);
         const logs = () =>
           Promise.all(writers.map(({ page }) => page.evaluate('peerloom.session.replica.delivered.length')));
-        // Several times the pause after which each version looks for something to repair.
+        // Longer than the pause after which each version looks for something to repair.
         await expect(async () => {
           await allEqual(writers, () => true);
           const before = await logs();
-          await today.page.waitForTimeout(3000);
+          await today.page.waitForTimeout(4000);
           expect(await logs()).toEqual(before);
         }, story.join(', ')).toPass({ timeout: 45_000 });
       }

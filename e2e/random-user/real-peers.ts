@@ -24,8 +24,8 @@ declare global {
   var probe: typeof Probe;
 }
 
-/** Several times the pause after which a device looks for something to repair. */
-const restMs = 2000;
+/** Longer than the pause in typing that a repair waits for. */
+const restMs = 4000;
 
 class RealPeer implements Device {
   readonly writer: Writer;
@@ -302,6 +302,15 @@ export const realPeers =
     };
     return {
       devices,
+      sharesFocus: false,
+      async setDelay(delayMs) {
+        for (const { page } of writers.slice(1))
+          await page.evaluate(ms => {
+            const session = peerloom?.session;
+            for (const { replicaId } of session?.status().peers ?? [])
+              session?.network.setDelay(replicaId, ms);
+          }, delayMs);
+      },
       wait,
       settle,
       async erase() {

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { isApple, keyNames } from '../../ui/keys.ts';
 import { toggleMenu } from './caret-menu.ts';
 import { commentCommand, commentKey } from './comment-marks.ts';
-import { emphasize, isEmphasized, type Emphasis } from './emphasis.ts';
+import { emphasize, isEmphasized } from './emphasis.ts';
 import { icons } from './icons.ts';
 import { isListStyle, lineStyleOf, setLineStyle, type LineStyle } from './line-styles.ts';
 import { linkAt } from './link-edits.ts';
@@ -57,7 +57,7 @@ export function barButtons(view: EditorView, isDocked: boolean): TemplateResult[
     </button>`;
   const menu = (id: keyof typeof menus, face: Face = `${labels[id]} ▾`, name: string = labels[id]) =>
     button(id, face, () => toggleMenu(view, menus[id]), { keys: 'Alt+F10', name });
-  const emphasis = (kind: Emphasis, keys: string) =>
+  const emphasis = (kind: 'bold' | 'italic', keys: string) =>
     button(kind, icons[kind], emphasize(kind), { keys, isOn: isEmphasized(state, main, kind) });
   const list = (style: LineStyle) => {
     const isOn = lineStyleOf(state) === style;
@@ -81,7 +81,7 @@ export function barButtons(view: EditorView, isDocked: boolean): TemplateResult[
       : [],
     emphasis('bold', '$mod+B'),
     emphasis('italic', '$mod+I'),
-    button('link', icons.link, askForLink, { isOn: linkAt(view) !== undefined }),
+    button('link', icons.link, askForLink, { keys: '$mod+K', isOn: linkAt(view) !== undefined }),
     comment ? button('comment', icons.comment, comment, { keys: commentKey }) : [],
     isCell ? [] : list('checklist'),
     // A phone has room for eight buttons, and scrolls to more. These two are also in the style menu.

@@ -15,9 +15,9 @@ import type { SyntaxNode } from '@lezer/common';
 import { wordsFrom } from './block-marks.ts';
 import { nested } from './list-nesting.ts';
 import { isEmptyLine } from './markup/layout.ts';
-
-const quotes = /^(?:[ \t]{0,3}>[ \t]?)*/;
-const item = /^([ \t]*)(?:([-*+])|(\d{1,9})([.)]))([ \t]+)(\[[ xX]\][ \t]+)?/;
+import { listItemAt, numberAfter, type ListItem } from './list-model.ts';
+import { marksOf } from '../../workspace/text/line-marks.ts';
+import { hasRemoteCaret } from '../../space/codemirror/remote-cursors.ts';
 
 const isEmpty = ({ text }: Line): boolean => !/[^\s>]/.test(text);
 
@@ -34,29 +34,24 @@ function isLoose(state: EditorState, at: number): boolean {
   return isEmpty(state.doc.line(state.doc.lineAt(second.from).number - 1));
 }
 
-/** What the line after this one begins with, if it goes on with the same; undefined: with nothing. */
-function nextMarks(state: EditorState, { from, text }: Line): string | undefined {
-  const [quote = ''] = quotes.exec(text) ?? [];
-  const match = item.exec(text.slice(quote.length));
-  if (match === null) {
-    // Further lines of an item.
-    const indent = /^[ \t]*/.exec(text)?.[0] ?? '';
-    if (quote !== '') return quote;
-    return indent !== '' && around(state, from + indent.length + 1, 'ListItem') !== undefined
-      ? indent
-      : undefined;
-  }
-  const [, indent = '', bullet, number, point = '', space = ' ', task] = match;
-  const mark = bullet ?? `${String(Number(number) + 1)}${point}`;
-  return `${quote}${indent}${mark}${space}${task === undefined ? '' : '[ ] '}`;
+/** What the item after this one begins with. */
+function nextMarks(item: ListItem): string {
+  const { quotes, indent, sign, number, box } = item.marks;
+  const next = number === undefined ? sign : String(numberAfter(item)) + sign.slice(-1);
+  return quotes + indent + next + ' '.repeat(item.inner - item.indent - sign.length) + (box && '[ ] ');
 }
 
-/** The caret, if it is the only one, and not in code. */
-function caretIn({ state }: EditorView): { readonly at: number; readonly line: Line } | undefined {
+/** The caret, if it is the only one, and not in code. `mayReplace`: a selection within a line counts too. */
+function caretIn(
+  { state }: EditorView,
+  mayReplace = false,
+): { readonly at: number; readonly line: Line } | undefined {
   const { main, ranges } = state.selection;
   const isCode = ['FencedCode', 'CodeBlock'].some(name => around(state, main.head, name) !== undefined);
-  if (ranges.length > 1 || !main.empty || state.readOnly || isCode) return undefined;
-  return { at: main.head, line: state.doc.lineAt(main.head) };
+  const line = state.doc.lineAt(main.from);
+  if (ranges.length > 1 || main.to > (mayReplace ? line.to : main.from) || state.readOnly || isCode)
+    return undefined;
+  return { at: main.from, line };
 }
 
 /** Takes the marks from `from` to `to` away. An item that becomes a paragraph stands apart. */
@@ -83,44 +78,52 @@ function moveOut(view: EditorView, { number }: Line): boolean {
   return changes.length > 0;
 }
 
+/** It deletes nothing: a space before the caret may be the last key of someone who is still typing there. */
+function breakLine(view: EditorView, insert: string): boolean {
+  view.dispatch(view.state.replaceSelection(insert), { scrollIntoView: true, userEvent: 'input' });
+  return true;
+}
+
 export const enter: Command = view => {
-  const caret = caretIn(view);
+  const caret = caretIn(view, true);
   const { state } = view;
   if (caret === undefined) return false;
   const { at, line } = caret;
   const words = wordsFrom(state, line);
-  const isMarked = words > line.from;
-  const marks = nextMarks(state, line);
-  const quoted = quotes.exec(line.text)?.[0].length ?? 0;
-  const isItem = isMarked && item.test(line.text.slice(quoted));
   if (at < words) return false;
-  if (isMarked && isEmptyLine({ text: state.sliceDoc(words, line.to) }) && marks !== undefined) {
-    if (!isItem) return unmark(view, line, line.from, line.to, true);
-    return moveOut(view, line) || unmark(view, line, line.from + quoted, line.to, quoted === 0);
-  }
-  if (marks === undefined) {
-    if (!isMarked || at > words || words === line.to) return false;
-    // Before the first letter of a heading, the heading moves down.
-    view.dispatch({ changes: { from: line.from, insert: '\n' }, scrollIntoView: true, userEvent: 'input' });
+  const isMarked = words > line.from;
+  const { quotes, indent, sign, box, boxAt } = marksOf(line.text);
+  const isItem = isMarked && sign !== '';
+  const item = isItem || indent !== '' ? listItemAt(state.doc, line) : undefined;
+  const { empty } = state.selection.main;
+  // An empty item in which someone else is about to write is theirs.
+  const leaves =
+    empty && isEmptyLine({ text: state.sliceDoc(words, line.to) }) && !hasRemoteCaret(state, words, line.to);
+  if (leaves && isItem)
+    return moveOut(view, line) || unmark(view, line, line.from + quotes.length, line.to, quotes === '');
+  if (leaves && quotes !== '') return unmark(view, line, line.from, line.to, true);
+  const gap = item && isLoose(state, at) ? `\n${quotes.trimEnd()}\n` : '\n';
+  const isHeading = isMarked && !item && quotes === '';
+  if (empty && at === words && at < line.to && (isHeading || box !== '')) {
+    // A heading or a task moves down whole. The box stays with its words, so that a tick from someone else does too.
+    const above = isHeading ? '' : `${line.text.slice(0, boxAt)}[ ] `;
+    view.dispatch({
+      changes: { from: line.from, insert: above + gap },
+      scrollIntoView: true,
+      userEvent: 'input',
+    });
     return true;
   }
-  if (isItem && at === words && marks.includes('[')) {
-    // The box stays with its words, so that a tick from someone else does too.
-    const above = state.sliceDoc(line.from, words).replace(/\[[xX]\]/, '[ ]');
-    const insert = `${above}\n${isLoose(state, at) ? '\n' : ''}`;
-    view.dispatch({ changes: { from: line.from, insert }, scrollIntoView: true, userEvent: 'input' });
-    return true;
-  }
-  let from = at;
-  while (from > words && /\s/.test(state.sliceDoc(from - 1, from))) from--;
-  const insert = `\n${isItem && isLoose(state, at) ? '\n' : ''}${marks}`;
-  view.dispatch({
-    changes: { from, to: at, insert },
-    selection: { anchor: from + insert.length },
-    scrollIntoView: true,
-    userEvent: 'input',
-  });
-  return true;
+  return (item !== undefined || quotes !== '') && breakLine(view, gap + (item ? nextMarks(item) : quotes));
+};
+
+/** Shift+Enter begins a further line of the same item, quote or paragraph. */
+export const lineBreak: Command = view => {
+  const caret = caretIn(view, true);
+  if (caret === undefined || caret.at < wordsFrom(view.state, caret.line)) return false;
+  const inner = listItemAt(view.state.doc, caret.line)?.inner ?? 0;
+  const lead = marksOf(caret.line.text).quotes + ' '.repeat(inner);
+  return lead !== '' && breakLine(view, `\n${lead}`);
 };
 
 /** The innermost mark goes first. */
@@ -130,10 +133,9 @@ export const backspace: Command = view => {
   const { at, line } = caret;
   if (at === line.from || at !== wordsFrom(view.state, line)) return false;
   const marks = line.text.slice(0, at - line.from);
-  const quoted = quotes.exec(marks)?.[0].length ?? 0;
-  const heading = /#+[ \t]+$/.exec(marks)?.[0].length;
-  if (heading === undefined && item.test(marks))
-    return moveOut(view, line) || unmark(view, line, line.from + quoted, at, quoted === 0);
-  const length = heading ?? />[ \t]?$/.exec(marks)?.[0].length ?? marks.length - quoted;
+  const { quotes, sign, heading } = marksOf(marks);
+  if (heading === '' && sign !== '')
+    return moveOut(view, line) || unmark(view, line, line.from + quotes.length, at, quotes === '');
+  const length = heading.length || marks.length - Math.max(0, marks.lastIndexOf('>'));
   return unmark(view, line, at - length, at, false);
 };

@@ -1,16 +1,16 @@
 /** The marks with which Markdown begins a line: `> `, `- [ ] `, `1. `, `## `. */
 import { syntaxTree } from '@codemirror/language';
 import type { EditorState, Line } from '@codemirror/state';
+import { prefixOf } from '../../workspace/text/line-marks.ts';
 
-/** Each takes all of its blanks at once, so a line of blanks takes no longer than others. */
-const marks =
-  /^(?:[ \t]{0,3}>[ \t]?)*(?:[ \t]*(?:[-*+]|\d{1,9}[.)])[ \t]+(?=\S|\r?$)(?:\[[ xX]\][ \t]+(?=\S|\r?$))?)*(?: {0,3}#{1,6}[ \t]+(?=\S|\r?$))?/;
 const names = new Set(['ListMark', 'QuoteMark', 'HeaderMark']);
 
 /** Where the words of a line begin. */
 export function wordsFrom(state: EditorState, { from, text }: Line): number {
-  const length = marks.exec(text)?.[0].length ?? 0;
-  if (length === 0) return from;
+  const prefix = prefixOf(text);
+  if (prefix === '') return from;
+  // Further blanks are hidden with any mark but a quote's.
+  const length = prefix.length + (/> ?$/.test(prefix) ? 0 : text.slice(prefix.length).search(/[^ \t]|$/));
   let words = from;
   syntaxTree(state).iterate({
     from,

@@ -94,8 +94,8 @@ const withItsWords = EditorState.transactionFilter.of(transaction => {
   let breaks = 0;
   transaction.changes.iterChanges((from, to, _from, _to, { lines, length }) => {
     if (from !== head || to !== head || lines === 1) return;
-    // If only line breaks came in, and not from a person, what follows them is now a paragraph.
-    if (head === line.from || (length === lines - 1 && !isByPerson)) breaks += lines - 1;
+    // If only an empty line came in, and not from a person, what follows them is now a paragraph.
+    if (head === line.from || (lines > 2 && length === lines - 1 && !isByPerson)) breaks += lines - 1;
   });
   if (breaks === 0) return transaction;
   return [transaction, { selection: { anchor: transaction.changes.mapPos(head, 1) }, sequential: true }];

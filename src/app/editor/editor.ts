@@ -26,6 +26,7 @@ import { SteadyView, type Stand } from './steady-view.ts';
 import { dispatchTo, tablesOf } from './table-binding.ts';
 import { markdownIn } from './transfer/copy.ts';
 import './ws-note.ts';
+import { marksOf } from '../../workspace/text/line-marks.ts';
 
 export interface PageEditor {
   /** For code in separate chunks. It is replaced if the look becomes plainer. */
@@ -162,7 +163,8 @@ export function openEditor(options: PageEditorOptions): PageEditor {
     look = look.plainer;
   };
   // Before the mark of a heading, the first letter would spoil it.
-  const beginning = /^#{1,6} +/.exec(page.start(400))?.[0].length ?? 0;
+  const { boxAt, box, heading } = marksOf(page.start(400));
+  const beginning = heading === '' ? 0 : boxAt + box.length + heading.length;
   const draw = (anchor = beginning, head = anchor): EditorView => {
     for (;;) {
       try {

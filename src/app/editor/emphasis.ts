@@ -1,5 +1,5 @@
 /**
- * Bold and italic by a key or a button. They apply to the selected words of each line or cell, to the
+ * Bold, italic and strikethrough by a key or a button. They apply to the selected words of each line or cell, to the
  * word around the caret, or else to what is typed next. Pressed again, the same key ends them.
  */
 import { syntaxTree } from '@codemirror/language';
@@ -16,6 +16,7 @@ import { letGo } from './preview/touch.ts';
 const kinds = {
   bold: { name: 'StrongEmphasis', mark: '**' },
   italic: { name: 'Emphasis', mark: '_' },
+  strikethrough: { name: 'Strikethrough', mark: '~~' },
 } as const;
 export type Emphasis = keyof typeof kinds;
 

@@ -82,7 +82,12 @@ test.each([
   ],
   ['goes on with a list of paragraphs', '- one\n\n- two|', '{Enter}three', '- one\n\n- two\n\n- three'],
   ['goes on with a quote, and leaves it', '> one|', '{Enter}two{Enter}{Enter}end', '> one\n> two\n\nend'],
-  ['goes on in a further line of an item', '- one\n  more|', '{Enter}and', '- one\n  more\n  and'],
+  [
+    'begins the next item after a further line of an item',
+    '- one\n  more|',
+    '{Enter}and',
+    '- one\n  more\n- and',
+  ],
   ['splits an item', '- one|two', '{Enter}', '- one\n- two'],
   ['makes room above an item', '- |one', '{Enter}', '- \n- one'],
   ['makes room above a heading', '# |One', '{Enter}', '\n# One'],
@@ -95,7 +100,7 @@ test.each([
 
 test.each([
   ['an item becomes a paragraph', '- one\n- |two', '- one\n\ntwo'],
-  ['so does one between others', '1. a\n2. |b\n3. c', '1. a\n\nb\n\n3. c'],
+  ['so does one between others', '1. a\n2. |b\n3. c', '1. a\n\nb\n\n2. c'],
   ['a nested item moves out', '- one\n  - |two', '- one\n- two'],
   ['a task loses its box with its mark', '- [ ] |one', 'one'],
   ['a heading becomes a paragraph', '## |One', 'One'],

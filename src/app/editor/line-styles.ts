@@ -9,6 +9,8 @@ import {
 } from '@codemirror/state';
 import { wordsFrom } from './block-marks.ts';
 import { letGo } from './preview/touch.ts';
+import { marksOf } from '../../workspace/text/line-marks.ts';
+import { listItemAt } from './list-model.ts';
 
 export const lineMarks = {
   text: '',
@@ -25,22 +27,14 @@ export type LineStyle = keyof typeof lineMarks;
 export const isListStyle = (style: LineStyle): boolean =>
   style === 'checklist' || style === 'list' || style === 'numbered';
 
-const patterns: readonly (readonly [RegExp, LineStyle])[] = [
-  [/###/, 'smallHeading'],
-  [/##/, 'subheading'],
-  [/#/, 'heading'],
-  [/\[/, 'checklist'],
-  [/\d/, 'numbered'],
-  [/[-*+]/, 'list'],
-  [/>/, 'quote'],
-];
-
 export function lineStyleOf(
   state: EditorState,
   line = state.doc.lineAt(state.selection.main.from),
 ): LineStyle {
-  const marks = state.sliceDoc(line.from, wordsFrom(state, line));
-  return patterns.find(([pattern]) => pattern.test(marks))?.[1] ?? 'text';
+  const { heading, kind, quotes } = marksOf(state.sliceDoc(line.from, wordsFrom(state, line)));
+  if (heading !== '')
+    return (['heading', 'subheading'] as const)[heading.trim().length - 1] ?? 'smallHeading';
+  return kind ?? (quotes === '' ? 'text' : 'quote');
 }
 
 function isProse(state: EditorState, { from }: Line): boolean {
@@ -63,8 +57,19 @@ export function setLineStyle(state: EditorState, style: LineStyle): TransactionS
     const was = lineStyleOf(state, line);
     if (was === style || (line.length === 0 && first < last) || !isProse(state, line)) continue;
     // An item keeps its depth in another kind of list.
-    const indent = [was, style].every(isListStyle) ? line.text.search(/\S/) : 0;
-    specs.push({ from: line.from + indent, to: wordsFrom(state, line), insert: lineMarks[style] });
+    const { quotes, indent } = marksOf(line.text);
+    const kept = [was, style].every(isListStyle) ? quotes.length + indent.length : 0;
+    // Markdown would count a paragraph directly below an item to that item.
+    const isBelowItem =
+      style === 'text' &&
+      number === first &&
+      number > 1 &&
+      listItemAt(doc, doc.line(number - 1)) !== undefined;
+    specs.push({
+      from: line.from + kept,
+      to: wordsFrom(state, line),
+      insert: isBelowItem ? '\n' : lineMarks[style],
+    });
   }
   const changes = state.changes(specs);
   const selection = EditorSelection.single(changes.mapPos(main.anchor, 1), changes.mapPos(main.head, 1));

@@ -36,6 +36,8 @@ import { pageParser } from '../../workspace/text/syntax/parser.ts';
 import { markupFilter } from './markup/filter.ts';
 import { markupKeys } from './markup/keys.ts';
 import { boxOf } from './tasks.ts';
+import { sharedPlace } from './shared-place.ts';
+import { marksOf } from '../../workspace/text/line-marks.ts';
 
 const languageData = defineLanguageFacet();
 const parser = pageParser({ props: [languageDataProp.add({ Document: languageData })] });
@@ -178,7 +180,7 @@ function placeListMark(node: SyntaxNode, line: Line, placed: Placed[]): void {
   if (decoration === undefined) return;
   placed.push(decoration.range(line.from));
   placed.push(listMark.range(line.from, node.to + space));
-  const [, tick] = /^\[([ xX])\] /.exec(line.text.slice(node.to + space - line.from)) ?? [];
+  const tick = marksOf(line.text).box[1];
   for (const name of tick === undefined ? [] : tick === ' ' ? ['md-task'] : ['md-task', 'md-done']) {
     const decoration = lines[name];
     if (decoration !== undefined) placed.push(decoration.range(line.from));
@@ -204,6 +206,7 @@ export const markdown: Extension = [
   hasRightToLeft,
   shape,
   markupFilter,
+  sharedPlace,
   markupKeys,
   markdownKeys,
 ];

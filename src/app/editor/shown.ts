@@ -3,13 +3,13 @@ import { ensureSyntaxTree } from '@codemirror/language';
 import { Facet, type EditorState, type Transaction } from '@codemirror/state';
 import { Tree } from '@lezer/common';
 import type { Stretch } from '../../space/codemirror/composition.ts';
+import type { Conflict } from '../../space/pages/conflicts.ts';
 import type { ShownText } from '../../workspace/text/positions.ts';
 import { shownText } from '../../workspace/text/shown-text.ts';
 import { ordersField } from './preview/tables.ts';
 
 /** A competing value that the editor draws. */
-export interface DrawnVersions extends Stretch {
-  readonly keys: readonly string[];
+export interface DrawnVersions extends Stretch, Pick<Conflict, 'keys' | 'typed'> {
   /** What is drawn behind the stored version. */
   readonly markdown: string;
 }

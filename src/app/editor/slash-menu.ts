@@ -10,6 +10,7 @@ import { askForLink } from './link-form.ts';
 import { nodeAround } from './markup/complete-edit.ts';
 import { insertTable } from './table-edits.ts';
 import { labels, synonyms } from './words.ts';
+import { marksOf } from '../../workspace/text/line-marks.ts';
 
 type BlockId = keyof typeof synonyms;
 type BlockChoice = Choice & { readonly id: BlockId };
@@ -80,7 +81,10 @@ export const slashMenu: Extension = [
   menuSource.of({
     ...insertMenu,
     opening: '/',
-    opensAfter: line => /^\s*(?:(?:[-*+]|\d+[.)]) (?:\[.\] )?)?\/$/.test(line),
+    opensAfter(line) {
+      const { quotes, heading, words } = marksOf(line);
+      return quotes + heading + words === '/';
+    },
   }),
   keymap.of([
     {

@@ -10,14 +10,15 @@ import { markOverwritten } from '../../space/pages/conflicts.ts';
 import { cellKey, labelsOf, pipesOf, placeOfCharacter } from '../../space/tables/labels.ts';
 import { tableOrders, type TableOrder } from '../../space/tables/order.ts';
 import type { PageSession } from '../session/document-session.ts';
-import { editMarkdown, editTable, mayTouchTable } from '../tables/editing.ts';
+import { editMarkdown, editTable, mayTouchTable, renumbersList } from '../tables/editing.ts';
 import { revertEdit } from '../tables/undo.ts';
 import { caretCell, cellAt, ordersField, setOrders } from './preview/tables.ts';
 import { overwrittenBy } from './shown.ts';
 import { isBlankRow, textOfCell, type Cell } from './table-cells.ts';
 import { leaveTable, structural } from './table-edits.ts';
+import { CaretAnchor } from './caret-anchor.ts';
 
-/** False if the transaction has nothing to do with a table's structure, and settles no competing value. */
+/** False if the transaction has nothing to do with the structure of a table or list, and settles no competing value. */
 export function writeStructure(page: PageSession, transaction: Transaction): boolean {
   const command = transaction.annotation(structural);
   const overwritten = overwrittenBy(transaction);
@@ -26,8 +27,8 @@ export function writeStructure(page: PageSession, transaction: Transaction): boo
   const changes = changesForPage(transaction);
   const isApart =
     command !== undefined || ['input.paste', 'input.replace'].some(event => transaction.isUserEvent(event));
-  if (isOrdinary && !transaction.isUserEvent('input.replace') && !mayTouchTable(page.crdt(), changes))
-    return false;
+  const isStructural = mayTouchTable(page.crdt(), changes) || renumbersList(page.crdt(), changes);
+  if (isOrdinary && !transaction.isUserEvent('input.replace') && !isStructural) return false;
   page.transact(edit => {
     if (isApart) edit.closeGroup();
     markOverwritten(edit, overwritten);
@@ -106,6 +107,7 @@ export function dispatchTo(
 ): (transactions: readonly Transaction[], view: EditorView) => void {
   let labels = labelsOf(page.crdt());
   let home: CaretHome | undefined;
+  const anchor = new CaretAnchor(page);
   /** The new order is drawn in the same update as the text that it belongs to. */
   const reordering = (transactions: readonly Transaction[]): Transaction[] => {
     const before = labels;
@@ -125,20 +127,22 @@ export function dispatchTo(
     ];
   };
   const report = reportTo(page, {
-    write: transaction => writeStructure(page, transaction),
+    write: transaction => anchor.write(transaction) || writeStructure(page, transaction),
     append: reordering,
   });
   return (transactions, view) => {
     report(transactions, view);
+    for (const transaction of transactions) anchor.note(transaction);
     const edits = transactions.filter(({ docChanged, selection }) => docChanged || selection !== undefined);
     if (edits.some(one => one.annotation(Transaction.remote) !== true)) home = homeOf(page, view.state);
-    else if (edits.length > 0 && home !== undefined)
+    else if (edits.length > 0)
       // After the page is tidied, which takes one microtask.
       queueMicrotask(() =>
         queueMicrotask(() => {
-          if (home === undefined || !view.dom.isConnected) return;
-          followCell(page, view, home);
-          home = homeOf(page, view.state);
+          if (!view.dom.isConnected) return;
+          if (home !== undefined) followCell(page, view, home);
+          anchor.follow(view);
+          home &&= homeOf(page, view.state);
         }),
       );
   };

@@ -5,6 +5,7 @@
  */
 import { WidgetType, type Command, type EditorView } from '@codemirror/view';
 import { shownInline } from '../../workspace/text/shown-text.ts';
+import { isBox, marksOf } from '../../workspace/text/line-marks.ts';
 
 class Box extends WidgetType {
   readonly checked: boolean;
@@ -43,16 +44,16 @@ class Box extends WidgetType {
 /** `at`: the place of `[`. */
 function toggleAt(view: EditorView, at: number): void {
   const now = view.state.sliceDoc(at, at + 3);
-  if (!/^\[[ xX]\]$/.test(now)) return;
+  if (!isBox(now)) return;
   const insert = now === '[ ]' ? 'x' : ' ';
   view.dispatch({ changes: { from: at + 1, to: at + 2, insert }, userEvent: 'input' });
 }
 
 const toggleHere: Command = view => {
   const line = view.state.doc.lineAt(view.state.selection.main.head);
-  const mark = /^\s*(?:>\s?)*(?:[-*+]|\d{1,9}[.)])\s+(?=\[[ xX]\]\s)/.exec(line.text);
-  if (mark === null) return false;
-  toggleAt(view, line.from + mark[0].length);
+  const { box, boxAt } = marksOf(line.text);
+  if (box === '') return false;
+  toggleAt(view, line.from + boxAt);
   return true;
 };
 

@@ -31,6 +31,7 @@ function addConflict(
   first: OpId,
   last: OpId,
   versions: readonly ConflictVersion[],
+  typed: Conflict['typed'],
 ): boolean {
   const texts = versions.map(({ text }) => text).join('\n');
   if (texts.length > unitsMax) return false;
@@ -42,6 +43,7 @@ function addConflict(
     keyOf(last),
     '',
     versions.map(({ author = null, text }) => [author, text]),
+    typed.map(version => version.map(({ id, text }) => [keyOf(id), text])),
   ];
   // Devices that know the same edits write the same key. A key outlives an erasure, so it says nothing of the words.
   let key = [
@@ -64,11 +66,11 @@ function addConflict(
 export function storeVersions(
   session: Session,
   documentId: DocumentId,
-  { first, last, versions, kept, dropped }: Replacement,
+  { first, last, versions, kept, dropped, typed = [] }: Replacement,
   deviceOf: (replicaId: ReplicaId) => DeviceId | undefined,
 ): void {
   const named = versions.map(({ replicaId, text }) => ({ author: deviceOf(replicaId), text }));
-  if (!addConflict(session, documentId, first.id, last.id, named)) return;
+  if (!addConflict(session, documentId, first.id, last.id, named, typed.map(charactersOf))) return;
   session.pageOf(documentId).transact(transaction =>
     transaction.untracked(() => {
       const { text } = transaction;

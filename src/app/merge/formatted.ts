@@ -2,10 +2,10 @@
 import { orderedLine } from '../../space/tables/order.ts';
 import { shownText } from '../../workspace/text/shown-text.ts';
 import { language } from '../editor/markdown.ts';
-import { prefixOf } from '../editor/markup/layout.ts';
 import { appendInline } from '../editor/preview/inline.ts';
 import { cellsIn, isDelimiterRow, textsIn } from '../editor/table-cells.ts';
 import { highlight, highlighted } from './highlight.ts';
+import { prefixOf } from '../../workspace/text/line-marks.ts';
 
 /** A full stop before a line makes it a paragraph, whatever it begins with. */
 const lead = '. ';

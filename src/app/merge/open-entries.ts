@@ -8,6 +8,7 @@ import { readReview, targetKey, type ReviewEntry } from '../../workspace/model/r
 import type { SpaceSession } from '../session/space-session.ts';
 import { isPartOf } from '../../workspace/model/is-part-of.ts';
 import { lostValueOf } from './lost-value.ts';
+import { quoteRivals } from './rivals.ts';
 
 type Session = Pick<SpaceSession, 'catalogue' | 'valuesOf' | 'pageOf' | 'subscribeDocuments'>;
 
@@ -33,7 +34,7 @@ export function openEntries(session: Session, entries: readonly ReviewEntry[]): 
 }
 
 function covers(other: ReviewEntry, entry: ReviewEntry, isEarlier: boolean): boolean {
-  if (entry.type === 'notice' || entry.type === 'late-edit' || entry.type === 'cell') return false;
+  if (['notice', 'late-edit', 'cell', 'rivals'].includes(entry.type)) return false;
   if (other.text === entry.text) return isEarlier;
   const isSameAuthor =
     entry.author === undefined || other.author === undefined || entry.author === other.author;
@@ -64,6 +65,7 @@ function isOpen(session: Session, entry: ReviewEntry): boolean {
     case 'notice':
     case 'late-edit':
     case 'cell':
+    case 'rivals':
       return true;
     default:
       return assertNever(type);
@@ -77,5 +79,5 @@ export function entriesFor(session: SpaceSession): readonly ReviewEntry[] {
   const entries = readReview(session.catalogue.document).filter(
     ({ type, to }) => type !== 'notice' && (to === undefined || own.includes(to)),
   );
-  return joinDisplaced(session, openEntries(session, entries));
+  return quoteRivals(session, joinDisplaced(session, openEntries(session, entries)));
 }

@@ -4,6 +4,7 @@ import { shownMarkdown, type ShownMarkdown } from '../../space/pages/shown-markd
 import { openConflicts } from '../../space/pages/conflicts.ts';
 import { highlight, highlighted } from './highlight.ts';
 import { words } from './words.ts';
+import { prefixOf } from '../../workspace/text/line-marks.ts';
 
 export interface VersionedText extends ShownMarkdown {
   /** What the marks mean. Undefined if there are none. */
@@ -12,13 +13,11 @@ export interface VersionedText extends ShownMarkdown {
   readonly mark: (root: HTMLElement) => void;
 }
 
-/** A line's own marks have to stay at its start. */
-const lineParts = /^((?:\s*(?:>|#{1,6} |[-*+] |\d+[.)] |\[[ xX]\] ))*)(.+)/gm;
-
 export function withVersions(session: Parameters<typeof openConflicts>[0], page: PageSession): VersionedText {
   const conflicts = openConflicts(session).filter(({ documentId }) => session.pageOf(documentId) === page);
+  // A line's own marks have to stay at its start.
   const decorate = (version: string): string =>
-    version.replace(lineParts, (_, marks: string, rest: string) => marks + highlighted(rest));
+    version.replace(/.+/g, line => prefixOf(line) + highlighted(line.slice(prefixOf(line).length)));
   return {
     ...shownMarkdown(page.crdt(), conflicts, decorate),
     legend: conflicts.length > 0 ? words.conflicts.legend : undefined,

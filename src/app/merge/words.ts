@@ -36,6 +36,7 @@ export const words = {
       `“${title}” was edited while someone else moved it to another board. The moved card lacks those edits.`,
     cell: (name: string): string =>
       `${name} wrote this in a table while someone else deleted its row or column. Restore brings that back too.`,
+    rivals: 'Several people wrote here at the same time. All their words are on the page.',
     restore: 'Restore',
     discard: 'Discard',
     leaveDeleted: 'Leave it deleted',

@@ -127,7 +127,7 @@ export class WsMerged extends LitElement {
     if (session === undefined || session.isReader) return;
     this.#conflicts = openConflicts(session).filter(({ documentId }) => this.#titleOf(documentId) !== '');
     const targets = readReview(session.catalogue.document)
-      .filter(({ type }) => type === 'cell')
+      .filter(({ type }) => type === 'cell' || type === 'rivals')
       .map(({ target }) => target);
     this.#contested = new Set([...storedConflicts(session), ...targets].map(({ documentId }) => documentId));
     const known = this.#inConflict.size;

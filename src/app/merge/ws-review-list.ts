@@ -24,6 +24,11 @@ import { lostValueOf } from './lost-value.ts';
 
 const words = all.entries;
 
+const closeLabels: Partial<Record<ReviewEntry['type'], string>> = {
+  deletion: words.leaveDeleted,
+  rivals: words.keep,
+};
+
 const isMoved = (session: SpaceSession, { documentId, node }: ReviewEntry['target']): boolean =>
   typeof (
     documentId &&
@@ -55,6 +60,8 @@ export function sentenceOf(session: SpaceSession, entry: ReviewEntry): string {
       return words.late(name);
     case 'cell':
       return words.cell(name);
+    case 'rivals':
+      return words.rivals;
     default:
       return assertNever(type);
   }
@@ -151,7 +158,8 @@ export class WsReviewList extends LitElement {
 
   #entry(entry: ReviewEntry): TemplateResult {
     const { type, target } = entry;
-    const { lost: text = entry.text, canRestore = true } = lostValueOf(this.session, entry) ?? {};
+    const { lost: text = entry.text, canRestore = type !== 'rivals' } =
+      lostValueOf(this.session, entry) ?? {};
     const unlisted = target.node?.tree === foldersTree ? words.folder : undefined;
     const place =
       target.documentId === undefined ? words.space : (unlisted ?? this.titleOf(target.documentId));
@@ -176,7 +184,7 @@ export class WsReviewList extends LitElement {
           ${words.restore}
         </button>
         <button type="button" class="link" @click=${() => this.#close(entry)}>
-          ${type === 'deletion' ? words.leaveDeleted : words.discard}
+          ${closeLabels[type] ?? words.discard}
         </button>
       </div>
     </li>`;

@@ -16,6 +16,7 @@ import { peopleToMention } from '../people/mention-choices.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { PageEditor } from '../editor/editor.ts';
 import { PageNotes, hrefIn, type PageNotesOptions } from './page-notes.ts';
+import { styleKeys } from '../editor/style-keys.ts';
 
 export { showLinks };
 
@@ -33,6 +34,7 @@ export const formatting = (session: SpaceSession | undefined): Extension => [
   slashMenu,
   tableMenu,
   selectionBar,
+  styleKeys,
   session === undefined ? [] : mentionMenu(typed => peopleToMention(session, typed)),
 ];
 

@@ -23,6 +23,7 @@ import { styles } from './ws-reading.styles.ts';
 import { placeOfThread } from '../comments/thread-place.ts';
 import { withVersions, type VersionedText } from '../merge/with-versions.ts';
 import { markTitleLine } from './title-line.ts';
+import { isBox } from '../../workspace/text/line-marks.ts';
 
 /** A pause in what others write. */
 const pauseMs = 1000;
@@ -165,8 +166,7 @@ export class WsReading extends LitElement {
     const at = this.#stored((block?.from ?? 0) + Number(target.dataset.at));
     const { page } = this;
     if (block === undefined || page === undefined) return;
-    if (/^\[[ xX]\]$/.test(page.text().slice(at, at + 3)))
-      page.replace(at + 1, at + 2, target.checked ? 'x' : ' ');
+    if (isBox(page.text().slice(at, at + 3))) page.replace(at + 1, at + 2, target.checked ? 'x' : ' ');
   }
 
   override render(): TemplateResult | typeof nothing {

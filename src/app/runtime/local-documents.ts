@@ -67,6 +67,9 @@ export class LocalDocuments {
         if (count?.replica !== replica) count = new WrittenCount(replica, documentId, this.#writerOf);
         return count.now();
       },
+      get replicaId() {
+        return driver.replica.replicaId;
+      },
       get isUnpacking() {
         return driver.replica.delivered.at(-1)?.pack !== undefined && !driver.replica.isBatching;
       },
@@ -90,7 +93,6 @@ export class LocalDocuments {
       },
       replace: (from, to, insert) => text.replace(from, to, insert),
       insertUntracked: (at, insert) => text.insertUntracked(at, insert),
-      writeUntracked: changes => text.write(changes, true),
       revert: which => {
         resume();
         return text.revert(which);

@@ -19,16 +19,32 @@ import type { LocalGroup } from './local-group.ts';
 import { cutOf } from '../../space/locks/lock-context.ts';
 import { mergeTexts } from '../merge/text/merge-texts.ts';
 import { keepTidy, tidyPage } from '../tables/tidying.ts';
-import { textsIn } from '../../replica/documents/text-ops.ts';
+import { textOpsIn, textsIn, type Batches } from '../../replica/documents/text-ops.ts';
+import { ContinuedValues } from '../merge/continued-values.ts';
+import { TypedLines, typingPauseMs } from '../merge/typed-lines.ts';
+import { rejoinLineEnd } from '../editor/line-ends.ts';
+import { idAt } from '../../crdt/text/id-range.ts';
 
 /** The log is searched once it has been quiet for this long, … */
 const quietMs = 500;
-/** … or at the latest this long after it grew. */
-const patienceMs = 10_000;
+/** … or at the latest this long after it grew. With the pause in typing and a slow link, that is under ten seconds. */
+const patienceMs = 6000;
+/** While a repair waits, each search reads all batches since it was found. After this many it waits no longer. */
+const deferredBatchesMax = 2000;
 /** While history arrives in packs, the search waits for a pause this long. */
 const packsQuietMs = 3000;
 
 type Session = SpaceSession & { readonly replica: Replica; readonly group: LocalGroup };
+
+/** An open editor does this as the edits arrive. Where someone types, only it knows whether a word is being composed. */
+function rejoinLineEnds(session: Session, window: Batches, typedLines: TypedLines): void {
+  const { replica } = session;
+  const typedHere = [...textsIn(window)].filter(id => typedLines.isTypedHere(id));
+  for (const [documentId, ops] of window.flatMap(batch => [...textOpsIn(batch, replica)]))
+    for (const op of ops)
+      if (op.type === 'insert' && op.text.includes('\n') && !typedHere.includes(documentId))
+        rejoinLineEnd(session.pageOf(documentId), idAt(op.id, op.text.indexOf('\n')));
+}
 
 export class Upkeep {
   readonly persons: PersonCopies;
@@ -44,6 +60,10 @@ export class Upkeep {
   /** Where memory began when the search last needed more of the log. */
   #lackedBefore: number | undefined;
   #personsInputs = '';
+  readonly #typedLines: TypedLines;
+  readonly #continuedValues: ContinuedValues;
+  /** Set while a repair waits for typists: the log's length when it was found. `#searched` stays before it. */
+  #deferredAt: number | undefined;
 
   /** `changed`: called when `persons` may answer differently. */
   constructor(session: Session, catalogueId: DocumentId, changed: () => void) {
@@ -54,6 +74,8 @@ export class Upkeep {
     const stored = keptChoice(this.#searchedKey) ?? '[[], []]';
     const [clock, frontier] = JSON.parse(stored) as [[ReplicaId, number][], BatchId[]];
     this.#searched = { clock: new Map(clock), frontier };
+    this.#typedLines = new TypedLines(session.replica);
+    this.#continuedValues = new ContinuedValues(session);
     keepTidy(session);
   }
 
@@ -65,13 +87,15 @@ export class Upkeep {
     this.#keepPersons();
     const { replica, isReader } = this.#session;
     const { length } = replica.delivered;
-    if (isReader || length === this.#searchedLength) return;
+    const isDeferred = this.#deferredAt !== undefined;
+    this.#typedLines.tick(nowMs);
+    if (isReader || (length === this.#searchedLength && !isDeferred)) return;
     if (length !== this.#length) [this.#length, this.#grownMs] = [length, nowMs];
     if (replica.delivered.at(-1)?.pack !== undefined && nowMs - this.#grownMs < packsQuietMs) return;
     if (this.#lackedBefore === replica.delivered.heldFrom && replica.readFurther()) return;
     this.#waitingSinceMs ??= nowMs;
     const isQuiet =
-      nowMs - this.#grownMs >= quietMs &&
+      nowMs - this.#grownMs >= (isDeferred ? typingPauseMs : quietMs) &&
       replica.status().peers.every(({ state, ahead }) => state !== 'connected' || ahead === 0);
     if ((!isQuiet && nowMs - this.#waitingSinceMs < patienceMs) || !this.#search()) return;
     this.#searchedLength = length;
@@ -93,10 +117,18 @@ export class Upkeep {
     }
     const window = concurrent ?? heldBatches(replica.delivered);
     const { length } = replica.delivered;
-    for (const documentId of textsIn(window)) tidyPage(session, documentId);
+    for (const documentId of textsIn(window)) {
+      tidyPage(session, documentId);
+      this.#continuedValues.restore(documentId);
+    }
+    rejoinLineEnds(session, window, this.#typedLines);
     // The window lacks what that wrote.
     if (replica.delivered.length > length) return false;
-    if (!mergeTexts(session, window, concurrent === undefined)) return false;
+    const mayWait = length - (this.#deferredAt ?? length) < deferredBatchesMax;
+    const outcome = mergeTexts(session, window, concurrent === undefined, id =>
+      mayWait ? this.#typedLines.in(id) : () => false,
+    );
+    if (outcome === 'not-ready') return false;
     const found = lossesIn(loggedEditsOf(window), {
       catalogueId: this.#catalogueId,
       document: documentId => replica.document(documentId),
@@ -114,6 +146,8 @@ export class Upkeep {
     const open = new Set(openEntries(session, entries));
     for (const entry of entries)
       if (!open.has(entry)) catalogue.transact(document => closeEntry(document, entry));
+    this.#deferredAt = outcome === 'deferred' ? (this.#deferredAt ?? length) : undefined;
+    if (outcome === 'deferred') return true;
     this.#searched = now;
     keepChoice(this.#searchedKey, JSON.stringify([[...now.clock], now.frontier]));
     return true;

@@ -92,6 +92,8 @@ export interface PageSession extends BoundText {
   readonly isNewHere?: boolean;
   /** What arrives now was written before this newcomer came, so it is not marked as just written. */
   readonly isFirstCopy?: boolean;
+  /** The author of what is written here. */
+  readonly replicaId?: ReplicaId;
   /** For reading ids and marks. Its positions are not those of a preview. */
   crdt(): Text;
   /** Edits text and marks in one step. Subscribers are notified, unless the editor shows the changes itself. */
@@ -102,8 +104,6 @@ export interface PageSession extends BoundText {
   replace(from: number, to: number, insert: string): void;
   /** The same for text that nobody typed here, which undo therefore leaves alone. */
   insertUntracked(at: number, insert: string): void;
-  /** Any changes of that kind, as one edit. */
-  writeUntracked(changes: readonly TextChange[]): void;
   /**
    * Reverts what is still in effect of anybody's edit, and notifies subscribers. Returns the
    * inverse edit, or undefined if nothing changed. `isUndoable` puts it on the undo stack.

@@ -8,6 +8,7 @@ import { isDelimiterRow, pipesIn, tableLines } from '../../space/tables/syntax.t
 import { LabelledTables } from './labelled-tables.ts';
 import { labelGone, labelTables, maskOf, removedPipes, tableMargin } from './labelling.ts';
 import { fixesFor } from './tidy.ts';
+import { marksOf } from '../../workspace/text/line-marks.ts';
 
 /** Where a command wants a row or column drawn. Both are given by the position of their first pipe. */
 export interface Placement {
@@ -37,6 +38,15 @@ export const mayTouchTable = (text: Text, changes: readonly TextChange[]): boole
       insert.includes(text.extras === undefined ? '\n|' : '\n'),
   );
 
+/** Deleting a list's first item also replaces the next one's number. That must stay behind late words of the deleted item. */
+const renumbersBehindDeletion = (text: Text, { from, to, insert }: TextChange): boolean =>
+  /^\d+$/.test(insert) &&
+  text.slice(from, to).includes('\n') &&
+  marksOf(insert + text.slice(to, to + 2)).sign !== '';
+
+export const renumbersList = (text: Text, changes: readonly TextChange[]): boolean =>
+  inOldText(changes).some(change => renumbersBehindDeletion(text, change));
+
 /** Labels the tables that the changes touch, records which cells they delete, and applies them. */
 function applyChanges(transaction: TextTransaction, changes: readonly TextChange[]): LabelledTables {
   const { text } = transaction;
@@ -51,7 +61,10 @@ function applyChanges(transaction: TextTransaction, changes: readonly TextChange
     // Late words of the cell before it may arrive among the tombstones there.
     const isNewCell = from === to && insert.startsWith('|') && text.slice(from, from + 1) === '|';
     if (isNewCell) transaction.insertBefore(from, insert);
-    else transaction.replace(from, to, insert);
+    else if (renumbersBehindDeletion(text, { from, to, insert })) {
+      transaction.replace(from, to);
+      transaction.insertBefore(from, insert);
+    } else transaction.replace(from, to, insert);
   }
   return before;
 }

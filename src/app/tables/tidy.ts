@@ -18,6 +18,7 @@ import {
 import { lineAt } from '../../space/tables/syntax.ts';
 import { deleteDuplicates, recordRestores } from './duplicates.ts';
 import { LabelledTables, isClosing } from './labelled-tables.ts';
+import { marksOf } from '../../workspace/text/line-marks.ts';
 
 /** Words that were removed because their cell no longer exists. */
 export interface Displaced {
@@ -141,7 +142,10 @@ const touchingText: Check = ({ markdown, shownAt }, shown) => {
   const isRowBelow = below.text.includes('|') && !shownAt.has(below.from);
   const touchesBelow =
     /\S/.test(markdown.slice(to, lineEnd)) || (below.from > lineEnd && /\S/.test(below.text) && !isRowBelow);
-  return [...(/^(?:\s*\n|#+ .*\n)?$/.test(above) ? [] : [from]), ...(touchesBelow ? [to] : [])].map(at => ({
+  const { boxAt, heading } = marksOf(above);
+  const isApart =
+    above === '' || (above.endsWith('\n') && (above.trim() === '' || (boxAt === 0 && heading !== '')));
+  return [...(isApart ? [] : [from]), ...(touchesBelow ? [to] : [])].map(at => ({
     type: 'break',
     from: at,
   }));

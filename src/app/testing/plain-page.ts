@@ -158,9 +158,6 @@ export class PlainPage implements PageSession {
     for (const notify of this.#readers) notify([{ from: at, to: at, insert }], undefined);
     this.onChange();
   }
-  writeUntracked(changes: readonly TextChange[]): void {
-    this.receive(changes);
-  }
   revert(which: 'undo' | 'redo'): readonly TextChange[] {
     const changes = this.#undo[which]()?.changes ?? [];
     this.onChange();

@@ -50,7 +50,7 @@ export function twoDevices(): { ana: SpaceSession; bo: SpaceSession; meet: () =>
     // Both repair at once. The search waits for what tidying has written to be in a batch.
     line.disconnect();
     for (const upkeep of upkeeps) upkeep.tick(0);
-    for (const nowMs of [60_000, 60_001]) {
+    for (const nowMs of [60_000, 70_000, 80_000]) {
       for (const upkeep of upkeeps) upkeep.tick(nowMs);
       pass(100);
     }

@@ -21,7 +21,8 @@ test('no shortcut is a combination that types a letter somewhere', () => {
     ...localKeys.flatMap(({ keys }) => keys.map(one => one.keys)),
   ].flatMap(keys => keys.split(' '));
   expect(presses.length).toBeGreaterThan(20);
-  expect(presses.filter(press => /Alt\+(?:Key)?.$/.test(press))).toEqual([]);
+  // That one is taken only where it types nothing (editor/style-keys.ts).
+  expect(presses.filter(press => /Alt\+(?:Key)?.$/.test(press))).toEqual(['$mod+Alt+1']);
 });
 
 /** An event as a browser reports it. */

@@ -23,7 +23,7 @@ import { expandOf, spanOver } from './expand.ts';
 import type { Expand } from './expand.ts';
 import { Extras, Redraw } from './extras.ts';
 import { assertInside, LocalEdits, snap } from './local-edits.ts';
-import { insertBefore } from './gap.ts';
+import { insertBefore, insertBehind } from './gap.ts';
 import { insertMarked } from './marked-text.ts';
 import type { MarkedText } from './marked-text.ts';
 import { noMarks } from './marks.ts';
@@ -119,10 +119,22 @@ export class Text {
    * what stands before it. So if others type there at the same time, their text stays with its own.
    */
   localInsertBefore(id: OpId, text: string): readonly TextOp[] {
+    return this.#insertBeside(insertBefore, id, text);
+  }
+
+  /**
+   * Inserts just behind the character `id`, whether that is deleted or not.
+   * @internal
+   */
+  localInsertBehind(id: OpId, text: string): readonly TextOp[] {
+    return this.#insertBeside(insertBehind, id, text);
+  }
+
+  #insertBeside(insert: typeof insertBefore, id: OpId, text: string): readonly TextOp[] {
     const { agent } = this.#local;
     const wellFormed = toWellFormed(text);
     const counter = this.#local.draw(text.length);
-    const { parent, side } = insertBefore(this.tree, agent, counter, wellFormed, id);
+    const { parent, side } = insert(this.tree, agent, counter, wellFormed, id);
     return [insertOp(opId(agent.replicaId, counter), parent, side, wellFormed)];
   }
 

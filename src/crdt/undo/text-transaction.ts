@@ -80,6 +80,13 @@ export class TextTransaction {
     this.changes.push({ from: index, to: index, insert });
   }
 
+  /** @internal Inserts directly behind `tombstone`, which is at `index`. */
+  insertBehind(index: number, insert: string, tombstone: OpId): void {
+    for (const { text } of piecesOf(insert).reverse())
+      this.#add(this.#undo.localInsertBehind(tombstone, text, this.#nowMs));
+    this.changes.push({ from: index, to: index, insert });
+  }
+
   /**
    * Deletes `[from, to)` and restores it behind any tombstones at `0 < target < from`. Anchors and undo
    * follow the characters. Concurrent edits do not, so this is for repairs.

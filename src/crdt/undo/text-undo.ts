@@ -98,6 +98,13 @@ export class TextUndo {
     return ops;
   }
 
+  /** @internal Like `Text.localInsertBehind`. */
+  localInsertBehind(id: OpId, text: string, nowMs: number): readonly TextOp[] {
+    const ops = this.#text.localInsertBehind(id, text);
+    this.#record(textEdit({ inserted: insertedBy(ops) }), nowMs);
+    return ops;
+  }
+
   /** Like `Text.localDelete`. */
   localDelete(position: number, length: number, nowMs: number): readonly TextOp[] {
     const deleted = knownText(this.#text.tree, position, position + length);

@@ -56,6 +56,10 @@ const cursorField = StateField.define<readonly Shown[]>({
   },
 });
 
+/** Whether another person's caret is in this stretch, or at one of its ends. */
+export const hasRemoteCaret = (state: EditorState, from: number, to: number): boolean =>
+  state.field(cursorField, false)?.some(({ head }) => from <= head && head <= to) === true;
+
 /** Whether these cursors would look different from what is shown now. */
 export function cursorsChanged(state: EditorState, cursors: readonly RemoteCursor[]): boolean {
   const shown = state.field(cursorField);

@@ -6,6 +6,7 @@ import { toHex, utf8 } from '../../base/bytes.ts';
 import { isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import { parseOpId } from '../../crdt/parse-op-id.ts';
+import type { KnownText } from '../../crdt/text/deleted-text.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import type { Value } from '../../crdt/value.ts';
@@ -34,6 +35,8 @@ export interface Conflict {
   readonly to: number;
   /** The first is what the text holds, unless that `isSplice`. */
   readonly versions: readonly ConflictVersion[];
+  /** The characters of each version that was typed as a word of its own. Entries up to version 1.2 have none. */
+  readonly typed: readonly (readonly KnownText[])[];
   /** Version 1.0 found it, and left all sides' characters in the text. */
   readonly isSplice: boolean;
 }
@@ -75,6 +78,14 @@ const listOf = (value: Value | undefined): readonly Value[] =>
 const idOf = (value: Value | undefined): string | undefined =>
   typeof value === 'string' && isId(value) ? value : undefined;
 
+const decodeCharacters = (value: Value): KnownText[] =>
+  listOf(value)
+    .map(listOf)
+    .flatMap(([key, text]) => {
+      const id = parseOpId(key);
+      return id && typeof text === 'string' && /^.$/u.test(text) ? [{ id, text }] : [];
+    });
+
 function isSubsequence(part: string, whole: string): boolean {
   let matched = 0;
   for (const unit of whole.split('')) if (unit === part[matched]) matched++;
@@ -104,7 +115,7 @@ export function storedConflicts(
     .keys()
     .filter(key => key.startsWith(only ?? ''))
     .flatMap(key => {
-      const [type, page, start, end, held, stored] = listOf(entries.get(key));
+      const [type, page, start, end, held, stored, typed] = listOf(entries.get(key));
       const documentId = idOf(page) as DocumentId | undefined;
       const anchor = parseOpId(start);
       const last = parseOpId(end);
@@ -124,7 +135,19 @@ export function storedConflicts(
         isSplice && (to <= from || !isSubsequence(held.replace(/[*_~]/g, ''), crdt.slice(from, to)));
       const isSettled = isEdited || document.root.gSet('reviewed').has(key);
       const place = isSplice ? { from, to } : wordsAround(crdt, from, Math.max(from, to));
-      return [{ key, keys: [key], documentId, anchor, ...place, versions, isSplice, isSettled }];
+      return [
+        {
+          key,
+          keys: [key],
+          documentId,
+          anchor,
+          ...place,
+          versions,
+          typed: listOf(typed).map(decodeCharacters),
+          isSplice,
+          isSettled,
+        },
+      ];
     });
 }
 
@@ -152,6 +175,7 @@ function joined(session: ConflictSession, first: Conflict, entries: readonly Con
   return {
     ...first,
     keys: entries.map(({ key }) => key),
+    typed: entries.flatMap(({ typed }) => typed),
     to,
     isSplice,
     versions: all.filter((one, n) => !isCovered(one, n)),

@@ -33,6 +33,8 @@ const entryTypes = [
   'late-edit',
   /** `author` wrote `text` in a table's cell that someone else deleted. The key names the cell and the characters. */
   'cell',
+  /** Several people wrote at one place of a text, and all of it stays. The key names a character there. */
+  'rivals',
 ] as const;
 
 export interface ReviewEntry {

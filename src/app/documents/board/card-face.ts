@@ -1,5 +1,4 @@
 /** What a closed card says of itself, and the list of archived cards. */
-import { fileLinks } from '../../../space/files/address.ts';
 import { html, nothing, type TemplateResult } from 'lit';
 import { viewerZone, wallTime } from '../../../ui/time-span.ts';
 import { type Board, type Card, boardTree } from '../../../workspace/model/board.ts';
@@ -7,14 +6,11 @@ import { words } from './words.ts';
 import { dayText } from '../dates/local-dates.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { cleanTitle } from '../../../ui/values.ts';
+import { shownText } from '../../../workspace/text/shown-text.ts';
 
-/** The face of a card shows its note as plain text. */
+/** A note as plain text, for a card's face and for readers. */
 export const withoutMarks = (note: string): string =>
-  note
-    .replace(/^ *[-*+] \[([ xX])\] /gm, (_, box) => (box === ' ' ? '☐ ' : '☑ '))
-    .replace(/^#{1,6} /gm, '')
-    .replace(fileLinks, (_, name: string) => name.replace(/\\(.)/g, '$1'))
-    .replace(/\*\*([^*\n]+)\*\*/g, '$1');
+  shownText(note, { hasMarkers: true, labels: 'all' }).text;
 
 const zone = viewerZone();
 

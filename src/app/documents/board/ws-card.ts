@@ -37,6 +37,7 @@ import { words as all } from './words.ts';
 import { styles } from './ws-card.styles.ts';
 import { showModal } from '../../../ui/back.ts';
 import '../../people/ws-avatar.ts';
+import { withoutMarks } from './card-face.ts';
 
 const words = all.opened;
 const tagsLengthMax = 2000;
@@ -161,13 +162,13 @@ export class WsCard extends LitElement {
         ${
           isReader
             ? html`<div class="note">
-                <p>${card.note.replace(fileLinks, '').trim()}</p>
+                <p>${withoutMarks(card.note.replace(fileLinks, '')).trim()}</p>
                 ${guard([card.note], () => [...card.note.matchAll(fileLinks)].map(([, name = '', file = '']) => fileElement(file, name)))}
               </div>`
             : keyed(
                 note.id,
                 html`<ws-note class="note" label=${words.note} .note=${note} .session=${editing.session}
-                  ><p>${card.note}</p></ws-note
+                  ><p>${guard([card.note], () => withoutMarks(card.note))}</p></ws-note
                 >`,
               )
         }

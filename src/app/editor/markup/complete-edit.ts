@@ -3,10 +3,11 @@ import { syntaxTree } from '@codemirror/language';
 import { ChangeSet, type EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
-import { prefixOf, withContext } from './layout.ts';
+import { withContext } from './layout.ts';
 import { readRoles } from './read.ts';
 import { changesTo, restoreMarkup } from './restore.ts';
 import { assign, spanOf, textOf, unitsOf, type Role, type Roles, type Styles, type Unit } from './roles.ts';
+import { prefixOf } from '../../../workspace/text/line-marks.ts';
 
 export interface EditOptions {
   /** Typed and pasted text can complete a shortcut. A command's edit turns no old text into markup. */

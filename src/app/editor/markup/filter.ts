@@ -13,9 +13,11 @@ import type { Stretch } from '../../../space/codemirror/composition.ts';
 import { wordsFrom } from '../block-marks.ts';
 import { completeEdit, extentOf, isVerbatim, regionAround, type Completion } from './complete-edit.ts';
 import { asOneKey, editContextOf, composed, endComposed, isComposed, onComposition } from './composed.ts';
-import { fenceOf, isRule, prefixOf } from './layout.ts';
-import { escapesFor, literalSigns } from './typed-text.ts';
-import { emphasisAt, endTypingOnLeave, setTyping, typing } from './typing-state.ts';
+import { beginsLine, fenceOf, isRule } from './layout.ts';
+import { escapesFor, literalIndent, literalSigns } from './typed-text.ts';
+import { emphasisAt, endTypingOnLeave, keepTyping, setTyping, typing } from './typing-state.ts';
+import { prefixOf } from '../../../workspace/text/line-marks.ts';
+import { keepLists } from '../keep-lists.ts';
 
 /** Marks a transaction whose command has called `completeEdit` itself. */
 export const isComplete = Annotation.define<true>();
@@ -77,8 +79,9 @@ function completeTyping(transaction: Transaction, from: number, to: number): Tra
     newDoc.length,
   );
   const stretch = { from: escapes.mapPos(typed.from, -1), to: escapes.mapPos(to, -1) };
-  // Whoever types a delimiter chooses the style by hand.
-  const styles = /^ *[*_~]$/.test(text) ? {} : typed.styles;
+  // Whoever types a delimiter, or begins a block, chooses the style by hand.
+  const isShortcut = /^ *[*_~]$/.test(text) || (/^[/#>|[+-]$/.test(text) && beginsLine(newDoc, from));
+  const styles = isShortcut ? {} : typed.styles;
   const completion = completeEdit(startState, changes.compose(escapes), {
     origin: 'typed',
     tentative:
@@ -115,14 +118,43 @@ function completeOther(transaction: Transaction, origin: 'pasted' | 'command'): 
     origin,
     restyled: isStyled ? [{ ...known, to: head }] : [],
   });
-  if (completion.changes.empty) return [];
   const caret = completion.mapCaret(head);
+  // The styles for the next letter outlast Enter.
+  if (known && origin === 'command' && newDoc.lines > startState.doc.lines && beginsLine(newDoc, head))
+    return [specOf(completion, newSelection), { effects: keepTyping(startState, caret), sequential: true }];
+  if (completion.changes.empty) return [];
   const isAfterSpace = newDoc.sliceString(head - 1, head) === ' ' && transaction.isUserEvent('delete');
   const next = { from: caret - 1, to: caret, styles: emphasisAt(startState, extentOf(changes).from) };
   return [
     specOf(completion, newSelection),
     { effects: isAfterSpace && caret > 0 ? setTyping.of(next) : [], sequential: true },
   ];
+}
+
+/** Adds what lists and indentation need after `specs`, whose changes are sequential. */
+function withLists(transaction: Transaction, specs: readonly TransactionSpec[]): TransactionSpec[] {
+  const { startState, changes, newDoc, newSelection } = transaction;
+  const completion = specs.reduce(
+    (all, spec) => all.compose(ChangeSet.of(spec.changes ?? [], all.newLength, '\n')),
+    ChangeSet.empty(newDoc.length),
+  );
+  const { from, to } = extentOf(changes);
+  const line = startState.doc.lineAt(from);
+  // Whoever edits a number by hand chooses the start.
+  const isByHand =
+    to <= line.to &&
+    newDoc.lines === startState.doc.lines &&
+    /^\d+$/.test(startState.sliceDoc(from, to) + newDoc.sliceString(from, changes.mapPos(to, 1)));
+  const lists = isByHand
+    ? ChangeSet.empty(completion.newLength)
+    : keepLists(startState.doc, changes, completion);
+  const all = [...specs, { changes: lists, sequential: true }];
+  if (transaction.isUserEvent('input.paste') || newDoc.lines > startState.doc.lines + 2) return all;
+  const both = completion.compose(lists);
+  const doc = both.apply(newDoc);
+  const caret = both.mapPos(newSelection.main.head);
+  const indent = ChangeSet.of(literalIndent(doc, doc.lineAt(caret)), doc.length);
+  return indent.empty ? all : [...all, { changes: indent, selection: { anchor: caret }, sequential: true }];
 }
 
 function complete(transaction: Transaction): TransactionSpec[] {
@@ -137,9 +169,10 @@ function complete(transaction: Transaction): TransactionSpec[] {
   if (!known && isPlain(transaction, extent, inserted)) return [];
   if (isVerbatim(startState, extent) || isTooLarge(startState, extent, inserted.length)) return [];
   const isTyped = transaction.isUserEvent('input.type') && inserted !== '';
-  if (isTyped && !inserted.includes('\n')) return completeTyping(transaction, extent.from, end);
+  if (isTyped && !inserted.includes('\n'))
+    return withLists(transaction, completeTyping(transaction, extent.from, end));
   const isPasted = isTyped || transaction.isUserEvent('input.paste') || transaction.isUserEvent('input.drop');
-  return completeOther(transaction, isPasted ? 'pasted' : 'command');
+  return withLists(transaction, completeOther(transaction, isPasted ? 'pasted' : 'command'));
 }
 
 /** Does for a composed word what would have been done for its keys. */

@@ -6,6 +6,7 @@ import { isVerbatim } from './complete-edit.ts';
 import { fenceOf, isRow } from './layout.ts';
 import { readInline } from './read.ts';
 import { spanOf, unitsOf } from './roles.ts';
+import { emphasisAt, setTyping, typing } from './typing-state.ts';
 
 function lineAtCaret({ state }: EditorView) {
   const { main } = state.selection;
@@ -40,7 +41,13 @@ const beforeEnter: Command = view => {
   let { at } = line;
   while (roles.get(units[at])?.type === 'close') at++;
   while (['open', 'escape'].includes(roles.get(units[at - 1])?.type ?? '')) at--;
-  if (at !== line.at) view.dispatch({ selection: { anchor: from + at } });
+  if (at === line.at) return false;
+  const anchor = from + at;
+  const styles = { ...emphasisAt(view.state, from + line.at), ...view.state.field(typing)?.styles };
+  view.dispatch({
+    selection: { anchor },
+    effects: at > line.at ? setTyping.of({ from: anchor, to: anchor, styles }) : [],
+  });
   return false;
 };
 

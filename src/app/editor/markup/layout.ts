@@ -6,10 +6,8 @@ import type { Text } from '@codemirror/state';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
 import { isDelimiterRow, pipesIn } from '../table-cells.ts';
 import { linesOf, textOf, type Unit } from './roles.ts';
+import { marksOf, prefixOf } from '../../../workspace/text/line-marks.ts';
 
-const prefixPattern =
-  /^(?:[ \t]*(?:> ?|(?:[-*+]|\d{1,9}[.)])[ \t])){0,20}(?:(?<=[-*+.)][ \t]) *\[[ xX]\] | {0,3}#{1,6}[ \t])?/;
-export const prefixOf = (line: string): string => prefixPattern.exec(line)?.[0] ?? '';
 export const fenceOf = (line: string): string | undefined =>
   /^\s*(`{3,}(?!.*`)|~{3,})/.exec(line.slice(prefixOf(line).length))?.[1];
 export const isRule = (line: string): boolean => /^ {0,3}-{3,}\s*$/.test(line);
@@ -61,7 +59,7 @@ export function layoutOf(all: readonly Unit[]): Line[] {
       };
 
     const prefix = prefixOf(text);
-    const quotes = /^(?: {0,3}> ?)*/.exec(prefix)?.[0] ?? '';
+    const { quotes, box, heading } = marksOf(prefix);
     const marker = prefix.slice(quotes.length);
     const indent = text.slice(quotes.length).search(/[^ ]|$/);
     const quoteDepth = quotes.split('>').length - 1;
@@ -82,7 +80,7 @@ export function layoutOf(all: readonly Unit[]): Line[] {
       obstacle = 'paragraph';
     isInParagraph = type === 'text' && !marker.includes('#') && (!isEmpty || marker.includes('['));
     if (!continues && text.trim() !== '') {
-      column = marker.replace(/(?:\[.\]|#+)\s$/, '').length || (indent > 1 ? indent : 0);
+      column = marker.length - box.length - heading.length || (indent > 1 ? indent : 0);
       depth = quoteDepth;
     }
     return { units, type, prefix, continues, obstacle };

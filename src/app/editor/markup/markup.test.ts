@@ -12,6 +12,10 @@ import { linkTo } from '../link-edits.ts';
 import { focusCaret } from '../preview/cell-editor.ts';
 import { preview } from '../preview/preview.ts';
 import { insertTable } from '../table-edits.ts';
+import { formatting } from '../../page/writing-aids.ts';
+import { htmlOfExport } from '../../testing/random-user/exported.ts';
+import { setCursors } from '../../../space/codemirror/remote-cursors.ts';
+import { replica } from '../../testing/plain-status.ts';
 
 let editor: PageEditor;
 afterEach(() => editor.close());
@@ -78,7 +82,7 @@ test.each([
 const table = (row: string): string => `| A | B |\n| - | - |\n| ${row} |`;
 
 test.each([
-  ['‸', '{Mod-b}Agenda\n\nFirst', '**Agenda**\n\nFirst'],
+  ['‸', '{Mod-b}Agenda\n\nFirst', '**Agenda**\n\n**First**'],
   ['‸', '{Mod-b}a b{Mod-i} c{Mod-i}{Mod-b} d', '**a b _c_** d'],
   ['‸', '{Mod-b}2*3', '**2\\*3**'],
   ['‸', '{Mod-i}a{Backspace}', ''],
@@ -96,7 +100,9 @@ test.each([
   [table('a | b‸'), '{Tab}{Mod-b}Total', `${table('a | b')}\n| **Total** |  |`],
   [table('a‸ | b'), ' **c** d', table('a **c** d | b')],
   [table('a‸ | **b**'), '{Tab}{Mod-a}cd', table('a | **cd**')],
-  ['a‸', '{Mod-b}\nb', 'a\nb'],
+  ['a‸', '{Mod-b}\nb', 'a\n**b**'],
+  ['- ‸', '{Mod-b}a \nb{Mod-b}\nc', '- **a** \n- **b**\n- c'],
+  ['‸', '{Mod-b}a\n- b', '**a**\n- b'],
   ['**a‸b**', '\nc', '**a**\n**cb**'],
   ['- [a‸b](c)', '\n', '- [a](c)\n- [b](c)'],
   ['**ab**‸', '{Backspace}', '**a**'],
@@ -114,7 +120,7 @@ test.each([
   ['Intro‸\n## Money', '{Delete}', 'IntroMoney'],
   ['a‸\n- [ ] b', '{Delete}', 'ab'],
   ['‸\n## Money', '{Delete}', '## Money'],
-  ['- on ‸17. April', '\n', '- on\n- 17\\. April'],
+  ['- on ‸17. April', '\n', '- on \n- 17\\. April'],
   ['- [x] ‸Pay', '\n', '- [ ] \n- [x] Pay'],
   ['a\n\n---‸', 'b', 'a\n\n---\nb'],
   ['‸a\n```\nb‸c\n```', '{Backspace}', 'c\n'],
@@ -132,6 +138,70 @@ test.each([
   [`‸x\n\n${table('a | ')}‸`, '{Mod-b}', '**x**\n\n| **A** | **B** |\n| - | - |\n| **a** |  |'],
 ])('markup stays whole in %j after %j', async (marked, keys, text) => {
   expect(await afterKeys(marked, keys)).toBe(text);
+});
+
+test.each([
+  ['‸5. a\n‸6. b', '{Backspace}', '5. b'],
+  ['Agenda\n‸1. a\n‸2. b', '{Backspace}', 'Agenda\n1. b'],
+  ['1. ‸a\n2. b', '{Backspace}', 'a\n\n1. b'],
+  ['1. a‸\n2. b', '{cut}', '1. b'],
+  ['1. ‸a\n2. ‸b\n3. c', 'x', '1. xb\n3. c'],
+  ['‸1‸. a\n2. b', '4', '4. a\n2. b'],
+  ['1. a‸\n2. b', '\n\nc', '1. a\n\nc\n\n2. b'],
+  ['1. a\n\n2. b‸', '{Alt-ArrowUp}', '1. b\n\n1. a'],
+  ['> 1. a‸\n> 2. b', '{Alt-ArrowDown}', '> 1. b\n> 1. a'],
+  ['- a\n  - b‸', '{Alt-ArrowUp}', '- a\n  - b'],
+  ['1. a\n   1. b‸\n   2. c', '{Shift-Tab}', '1. a\n2. b\n   1. c'],
+  ['9. a‸\n   - b', '\nc', '9. a\n10. c\n    - b'],
+  ['1. a\n‸2. b\n‸\nc\n\n', '{cut}{Mod-End}{paste}', '1. a\n\nc\n\n1. b\n'],
+  ['‸1. a\n‸2. b', '{cut}{Mod-End}{paste}', '1. b\n1. a'],
+  ['- a‸b‸c', '\n', '- a\n- c'],
+  ['- a\n  - b‸', '{Shift-Enter}c\nd', '- a\n  - b\n    c\n  - d'],
+  ['> a‸', '{Shift-Enter}b', '> a\n> b'],
+])('a list keeps its start and its depths in %j after %j', async (marked, keys, text) => {
+  expect(await afterKeys(marked, keys)).toBe(text);
+});
+
+test.each(['‸a', 'a\n\n‸', '- ‸a', '> ‸a', '1. a\n\n‸b'])(
+  'spaces that are typed in %j make no code',
+  async marked => {
+    expect(htmlOfExport(await afterKeys(marked, `${' '.repeat(9)}x`))).toMatch(/^(?![^]*<code)[^]*\sx/);
+  },
+);
+
+test('a cell keeps a last space when someone else writes behind it', async () => {
+  const page = open(table('a | Ana‸'));
+  await type(' ');
+  const at = page.text().length - 2;
+  page.receive([{ from: at, to: at, insert: ' ten' }], { name: 'Bo', colour: 1 });
+  await type('buys it');
+  expect(page.text()).toBe(table('a | Ana buys it ten'));
+});
+
+test.each([
+  ['&', 'Digit7', { ctrlKey: true, shiftKey: true }, '1. a'],
+  ['/', 'Digit7', { ctrlKey: true, shiftKey: true }, '1. a'],
+  ['*', 'Digit8', { ctrlKey: true, shiftKey: true }, 'a'],
+  ['(', 'Digit9', { ctrlKey: true, shiftKey: true }, '- [ ] a'],
+  ['2', 'Digit2', { ctrlKey: true, altKey: true }, '## a'],
+  ['²', 'Digit2', { ctrlKey: true, altKey: true }, '- a'],
+  ['%', 'Digit5', { altKey: true, shiftKey: true }, '- ~~a~~'],
+])('the key %s at %s with %j makes an item %j', (key, code, held, text) => {
+  const page = open('- ‸a‸');
+  editor.extend(formatting(undefined));
+  editor.view.contentDOM.dispatchEvent(new KeyboardEvent('keydown', { key, code, ...held }));
+  expect(page.text()).toBe(text);
+});
+
+test.each([
+  ['‸a‸', true],
+  [table('‸a‸ | b'), true],
+  ['a‸', false],
+])('Ctrl+K in %j asks for a link: %s', async (marked, asks) => {
+  open(marked);
+  editor.extend(formatting(undefined));
+  await press('Mod-k');
+  expect(editor.view.dom.querySelector('[aria-label="Address of the link"]') !== null).toBe(asks);
 });
 
 test('a link over a table goes cell by cell', () => {
@@ -219,4 +289,14 @@ test('a cell keeps the keys, and a last space, when an update draws its table an
   await type('f');
   expect(blurred).toHaveBeenCalled();
   expect(page.text()).toContain('| c e f |');
+});
+
+test('Enter and Alt+↑ leave a line alone in which someone else has their caret', async () => {
+  const page = open('- a\n- ‸');
+  const cursor = { replicaId: replica(1), profile: { name: 'Bo', colour: 1 }, anchor: 6, head: 6 };
+  editor.view.dispatch({ effects: setCursors.of([cursor]) });
+  await press('Alt-ArrowUp');
+  expect(page.edits.at(-1)?.map(({ insert }) => insert)).toEqual(['', '\n- a']);
+  await type('\nb');
+  expect(page.text()).toBe('- \n- b\n- a');
 });

@@ -1,5 +1,5 @@
 /** Puts the markup of blocks back where Markdown reads it: fences and rules alone on their lines, one prefix at a line's start. */
-import { definitionPattern, fenceOf, isRow, isRule, layoutOf, prefixOf } from './layout.ts';
+import { definitionPattern, fenceOf, isRow, isRule, layoutOf } from './layout.ts';
 import {
   assign,
   isBlank,
@@ -11,6 +11,7 @@ import {
   type Roles,
   type Unit,
 } from './roles.ts';
+import { boxContent, marksOf, prefixOf, wholePrefix } from '../../../workspace/text/line-marks.ts';
 
 /** Drops damaged rules and fences, fences without a partner, and all markup between a pair. */
 export function restoreFences(units: readonly Unit[], roles: Roles): Unit[] {
@@ -44,8 +45,8 @@ export function restoreFences(units: readonly Unit[], roles: Roles): Unit[] {
 
 /** Two ticks leave two characters in a box, and undoing a tick can leave none. */
 function withWholeBox(prefix: readonly Unit[]): Unit[] {
-  const box = /(?<=\[)[ xX]*(?=\])/.exec(textOf(prefix));
-  if (box === null) return [...prefix];
+  const [box] = textOf(prefix).matchAll(boxContent);
+  if (box === undefined) return [...prefix];
   return box[0] === ''
     ? prefix.toSpliced(box.index, 0, { text: ' ' })
     : prefix.toSpliced(box.index + 1, box[0].length - 1);
@@ -60,15 +61,19 @@ function onePrefix(all: readonly Unit[], roles: Roles): Unit[] {
   const units = withWholeBox(all);
   const text = textOf(units);
   if (isOnePrefix(units, roles) && prefixOf(text) === text) return units;
-  const first = /(?:> )?(?: *(?:[-*+]|\d{1,9}[.)]) (?:\[[ xX]\] )?|#{1,6} )|> /.exec(text);
+  const first = wholePrefix.exec(text);
   return first ? units.slice(first.index, first.index + first[0].length) : [];
 }
+
+const isNumbered = (line: string): boolean => marksOf(line).number !== undefined;
 
 /** Content at the start of a line must not read as a prefix or a definition. In a list, a bare number is an empty item. */
 function escapedStart(words: readonly Unit[], roles: Roles, isBelowNumber: boolean): readonly Unit[] {
   const text = textOf(words);
   const isMarkup =
-    prefixOf(text) !== '' || definitionPattern.test(text) || (!isBelowNumber && /^ *\d+[.)]\s*$/.test(text));
+    prefixOf(text) !== '' ||
+    definitionPattern.test(text) ||
+    (!isBelowNumber && isNumbered(`${text.trim()} `));
   const at = text.search(/[^\s\d]/);
   return isMarkup && !roles.has(words[at]) ? words.toSpliced(at, 0, ...newEscape(roles)) : words;
 }
@@ -106,7 +111,11 @@ export function escapeLineStarts(all: readonly Unit[], roles: Roles): Unit[] {
     const prefix = units.filter(unit => roles.get(unit)?.type === 'prefix');
     if (type !== 'text' || textOf(prefix).includes('#')) return units;
     return prefix.concat(
-      escapedStart(units.slice(prefix.length), roles, /^ *\d+[.)]\s/.test(textOf(lines[n - 1]?.units ?? []))),
+      escapedStart(
+        units.slice(prefix.length),
+        roles,
+        isNumbered(textOf(lines[n - 1]?.units ?? []).replace('\n', ' ')),
+      ),
     );
   });
 }

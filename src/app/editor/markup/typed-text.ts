@@ -1,10 +1,12 @@
 /** Ordinary writing that Markdown would take for markup: `2*3*4`, `Spieler*innen`, `17. April`, `[Ana]: agreed`. */
-import type { Line, Text } from '@codemirror/state';
+import { Text, type ChangeSpec, type Line } from '@codemirror/state';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
 import { isReferredTo, starsInWords } from '../../../workspace/text/stored-text.ts';
-import { definitionPattern, prefixOf } from './layout.ts';
+import { definitionPattern } from './layout.ts';
 import { readInline } from './read.ts';
 import { unitsOf } from './roles.ts';
+import { marksOf, prefixOf } from '../../../workspace/text/line-marks.ts';
+import { listItemAt, numberAfter } from '../list-model.ts';
 
 /** The text ends in code or an address, where a backslash would stay. */
 const endsVerbatim = (text: string): boolean =>
@@ -28,19 +30,9 @@ function literalStars({ text, from: start }: Line, { from, to }: Stretch): numbe
 }
 
 /** The number that an item on this line would be drawn with, if it goes on with a list; otherwise 1. */
-export function nextNumber(doc: Text, { number }: Line, lead: string): number {
-  let next = 1;
-  let count = 0;
-  for (let n = number - 1; n > 0; n--) {
-    const { text } = doc.line(n);
-    const item = text.startsWith(lead) ? /^\d+(?=[.)] )/.exec(text.slice(lead.length)) : null;
-    if (item) next = Number(item[0]) + ++count;
-    else if (/[^\s>]/.test(text) && !text.startsWith(`${lead} `)) {
-      // A line of words directly below an item belongs to it.
-      if (prefixOf(text) !== '' || n === 1 || doc.line(n - 1).length === 0) break;
-    }
-  }
-  return next;
+export function nextNumber(doc: Text, { from, to }: Line, lead: string): number {
+  const withItem = doc.replace(from, to, Text.of([`${lead}1. `]));
+  return numberAfter(listItemAt(withItem, withItem.lineAt(from))?.previous);
 }
 
 /** Where backslashes must go for the `typed` stretch of a line to show as typed. `old`: that line before the key. */
@@ -77,4 +69,18 @@ export function literalSigns(lead: string, text: string): number[] {
     .filter(({ index, 0: { length } }) => index + length > lead.length)
     .map(({ index }) => index);
   return [...backslashes, ...tags].filter(at => !endsVerbatim(line.slice(0, at)));
+}
+
+/** Four blanks before a line's words would make them code. These changes write no-break spaces instead. */
+export function literalIndent(doc: Text, line: Line): ChangeSpec {
+  const prefix = prefixOf(line.text);
+  const blanks = line.text.slice(prefix.length).search(/[^ ]|$/);
+  if (blanks < 4 || marksOf(prefix).heading !== '') return [];
+  // A further line of an item is indented as far as the item's text. An empty one needs a letter to be read so.
+  const withWord = doc.replace(line.to, line.to, Text.of(['a']));
+  const margin = marksOf(prefix).sign === '' ? (listItemAt(withWord, line)?.inner ?? 0) : 0;
+  const from = line.from + prefix.length + margin;
+  return blanks - margin < 4
+    ? []
+    : { from, to: from + blanks - margin, insert: '\u00a0'.repeat(blanks - margin) };
 }

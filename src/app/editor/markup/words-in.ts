@@ -3,9 +3,9 @@ import type { EditorState } from '@codemirror/state';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
 import { cellsIn, isDelimiterRow } from '../table-cells.ts';
 import { nodeAround } from './complete-edit.ts';
-import { prefixOf } from './layout.ts';
 import { readInline } from './read.ts';
 import { isBlank, spanOf, unitsOf } from './roles.ts';
+import { prefixOf } from '../../../workspace/text/line-marks.ts';
 
 const blocks = /^(?:Table|FencedCode|CodeBlock|FrontMatter|HorizontalRule|LinkReference)$/;
 

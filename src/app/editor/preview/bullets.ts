@@ -9,9 +9,13 @@ import { EditorSelection, EditorState, type Extension } from '@codemirror/state'
 import { WidgetType } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { wordsFrom } from '../block-marks.ts';
+import { marksOf } from '../../../workspace/text/line-marks.ts';
 
 /** In a quote, the marks of an item are text like any other. */
-const isItem = /^[ \t]*(?:[-*+]|\d{1,9}[.)])[ \t]/;
+function isItem(line: string): boolean {
+  const { quotes, sign } = marksOf(line);
+  return quotes === '' && sign !== '';
+}
 
 export class Bullet extends WidgetType {
   readonly #text: string;
@@ -57,8 +61,9 @@ export class ListCount {
 /** What is shown for the mark of an item, `node`. */
 export function bulletOf(node: SyntaxNode, state: EditorState, count: ListCount): Bullet {
   const mark = state.sliceDoc(node.from, node.to);
-  if (/^[ \t]{1,4}\[[ xX]\]\s/.test(state.sliceDoc(node.to, node.to + 8))) return nothing;
-  if (!/^\d/.test(mark)) return dot;
+  const { kind } = marksOf(state.sliceDoc(node.from, node.to + 8).replace(/[\r\n]/, ' \n'));
+  if (kind === 'checklist') return nothing;
+  if (mark.length === 1) return dot;
   return new Bullet(`${String(node.parent === null ? 1 : count.of(node.parent, state))}${mark.slice(-1)}`);
 }
 
@@ -73,7 +78,7 @@ export const caretBesideBullets: Extension = EditorState.transactionFilter.of(tr
   if (ranges.length > 1 || !main.empty) return transaction;
   const line = startState.doc.lineAt(main.head);
   const begin = wordsFrom(startState, line);
-  if (main.head >= begin || !isItem.test(line.text)) return transaction;
+  if (main.head >= begin || !isItem(line.text)) return transaction;
   // To the left of the first letter is the end of the line before.
   const leaves = startState.selection.main.head === begin && !transaction.isUserEvent('select.pointer');
   const anchor = leaves && line.from > 0 ? line.from - 1 : begin;

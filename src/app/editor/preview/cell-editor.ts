@@ -60,6 +60,8 @@ class CellEditor {
   #known = '';
   /** During a composition the field must not change, so others' edits of the cell wait here. */
   #held: { readonly changes: ChangeSet; readonly text: string } | undefined;
+  /** Spaces that were typed at the end of the field, behind which others have written since. The next key writes them. */
+  #unwrittenSpaces = '';
   #isWriting = false;
   #hadFocus = false;
 
@@ -113,17 +115,21 @@ class CellEditor {
     }
     const isRemote = transactions.every(one => one.annotation(Transaction.remote) === true);
     if (isRemote) this.#cells.follow(update.changes);
-    else this.#cells.clear();
+    else {
+      this.#cells.clear();
+      this.#unwrittenSpaces = '';
+    }
     if (caretCell(view.state) === undefined) {
       if (this.#hadFocus) view.focus();
     } else if (this.#hadFocus || view.hasFocus || transactions.some(one => one.isUserEvent('input.table'))) {
       if (!isRemote) this.#held = undefined;
-      if (this.open() && !isRemote) this.#input.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+      if (this.open(isRemote) && !isRemote)
+        this.#input.scrollIntoView({ block: 'nearest', inline: 'nearest' });
     }
   }
 
-  /** Shows the selection in the field. False if it is in no cell. */
-  open(): boolean {
+  /** Shows the selection in the field. False if it is in no cell. `isRemote`: after others' edits. */
+  open(isRemote = false): boolean {
     const [view, input] = [this.#view, this.#input];
     const { doc, selection, readOnly } = view.state;
     const cell = caretCell(view.state);
@@ -146,14 +152,17 @@ class CellEditor {
       this.#held = { changes: this.#held.changes.compose(difference(this.#held.text, text)), text };
     else {
       // Spaces at the end are padding in Markdown, but the person may be about to type on after them.
-      const spaces = /(?<! ) *$/.exec(input.value)?.[0] ?? '';
-      const isAfterSpaces =
-        selected.from === text.length &&
-        !text.endsWith(' ') &&
-        spaces !== '' &&
-        input.selectionStart === input.value.length;
+      const spaces = this.#unwrittenSpaces || (/(?<! ) *$/.exec(input.value)?.[0] ?? '');
+      const wasAfterSpaces =
+        spaces !== '' && (this.#unwrittenSpaces !== '' || input.selectionStart === input.value.length);
+      const isAfterSpaces = wasAfterSpaces && selected.from === text.length && !text.endsWith(' ');
+      const isOvertaken = selected.to < text.length && /\S/.test(text.charAt(selected.from - 1));
+      this.#unwrittenSpaces = wasAfterSpaces && isOvertaken ? spaces : '';
       const value =
-        text + (isAfterSpaces || (selection.main.from > range.to && input.value !== '') ? spaces || ' ' : '');
+        text +
+        (isAfterSpaces || (!isRemote && selection.main.from > range.to && input.value !== '')
+          ? spaces || ' '
+          : '');
       if (input.value !== value) input.value = value;
       this.#known = text;
       const offset = (at: number): number => (at === text.length ? value.length : at);
@@ -193,6 +202,7 @@ class CellEditor {
     const element = this.#input.parentElement;
     this.#held = undefined;
     this.#hasWritten = false;
+    this.#unwrittenSpaces = '';
     this.#cells.clear();
     this.#input.remove();
     this.#input.value = '';
@@ -225,6 +235,7 @@ class CellEditor {
 
   #dispatch(spec: Parameters<EditorView['dispatch']>[0]): void {
     this.#isWriting = true;
+    this.#unwrittenSpaces = '';
     try {
       this.#view.dispatch(spec);
     } finally {
@@ -278,7 +289,8 @@ class CellEditor {
     this.#hasWritten = true;
     const replaced = this.#pastHeld(own);
     const stored = content.toStored(replaced);
-    const changes = view.state.changes(typedInCell(view.state, content.range.from, stored, own.insert));
+    const typed = own.insert && this.#unwrittenSpaces + own.insert;
+    const changes = view.state.changes(typedInCell(view.state, content.range.from, stored, typed));
     const text = content.text.slice(0, replaced.from) + own.insert + content.text.slice(replaced.to);
     this.#known = field.text;
     this.#held = held && { changes: held.map(ChangeSet.of(own, held.length)), text };
@@ -375,6 +387,10 @@ class CellEditor {
     const { key, shiftKey, altKey, ctrlKey, metaKey } = event;
     const isPlain = !ctrlKey && !metaKey;
     if ((key === 'Backspace' || key === 'Delete') && this.#clearSelectedCells()) return true;
+    if (key === 'Backspace' && this.#unwrittenSpaces !== '') {
+      this.#unwrittenSpaces = this.#unwrittenSpaces.slice(1);
+      return true;
+    }
     if (isPlain && key.length === 1) this.#clearSelectedCells();
     if (isPlain && key === 'Enter' && (shiftKey || altKey)) {
       this.#type('\n');

@@ -2,7 +2,8 @@
 import type { Extension } from '@codemirror/state';
 import { clipboardEntrance } from '../clipboard-entrance.ts';
 import type { PictureTaker } from '../../images/shelved.ts';
-import { lineMoves, transfer } from '../transfer/transfer.ts';
+import { lineMoves } from '../transfer/move-lines.ts';
+import { transfer } from '../transfer/transfer.ts';
 import { caretOverSyntax } from './hidden-syntax.ts';
 import { shownPictures } from './images.ts';
 import { caretBesideBullets } from './bullets.ts';

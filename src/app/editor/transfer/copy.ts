@@ -11,6 +11,8 @@ import { restoreMarkup } from '../markup/restore.ts';
 import { textOf, unitsOf } from '../markup/roles.ts';
 import { ordersField } from '../preview/tables.ts';
 import { shownIn, versionsIn } from '../shown.ts';
+import { marksOf } from '../../../workspace/text/line-marks.ts';
+import { listItemAt } from '../list-model.ts';
 
 export const markdownType = 'text/x-peerloom-markdown';
 /** On the copied HTML, since phones and other browsers drop unknown types. */
@@ -62,8 +64,17 @@ export function markdownIn(page: EditorState, { from, to }: Stretch): string {
   return ordered(markdown, orders);
 }
 
+/** Items from the middle of a list are a list of their own: at the margin, and with that list's start. */
+function asOwnList(state: EditorState, { from }: Stretch, markdown: string): string {
+  const { quotes, indent, number } = marksOf(markdown);
+  const item = listItemAt(state.doc, state.doc.lineAt(from));
+  if (item?.line.from !== from || quotes !== '') return markdown;
+  const outdented = markdown.replace(new RegExp(`^[ \\t]{0,${String(indent.length)}}`, 'gm'), '');
+  return number === undefined ? outdented : outdented.replace(/\d+/, String(item.list.start));
+}
+
 export function writeCopy(data: DataTransfer, state: EditorState, range: Stretch): void {
   data.clearData();
   data.setData('text/plain', shownIn(state, range).text);
-  data.setData(markdownType, markdownIn(state, range));
+  data.setData(markdownType, asOwnList(state, range, markdownIn(state, range)));
 }

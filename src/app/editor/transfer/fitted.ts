@@ -2,21 +2,23 @@
  * Markdown that comes into a text, with what it needs around it to stay what it is. A table in the
  * middle of a line would be no table, and a list behind the mark of an item a list in a list.
  */
-import type { EditorState } from '@codemirror/state';
+import type { EditorState, Text } from '@codemirror/state';
+import { marksOf } from '../../../workspace/text/line-marks.ts';
 
 const kinds = {
   picture: /^\s*!\[[^\]]*\]\([^)]*\)$/,
   table: /^\s*\|/,
   code: /^\s*(?:```|~~~)/,
-  heading: /^#{1,6} /,
-  list: /^\s*(?:[-*+]|\d{1,9}[.)]) /,
   quote: /^\s*>/,
   rule: /^(?:-{3,}|\*{3,})$/,
 } as const;
-type Kind = keyof typeof kinds | 'words';
+type Kind = keyof typeof kinds | 'heading' | 'list' | 'words';
 
-const kindOf = (line: string): Kind =>
-  (Object.keys(kinds) as (keyof typeof kinds)[]).find(kind => kinds[kind].test(line)) ?? 'words';
+function kindOf(line: string): Kind {
+  const { sign, heading } = marksOf(line);
+  const kind = (Object.keys(kinds) as (keyof typeof kinds)[]).find(one => kinds[one].test(line));
+  return kind ?? (sign ? 'list' : heading ? 'heading' : 'words');
+}
 
 /** How many line breaks part it from words. */
 const gapOf = (kind: Kind): number => (kind === 'words' ? 0 : kind === 'picture' ? 1 : 2);
@@ -34,27 +36,46 @@ export interface Fitted {
   readonly end: number;
 }
 
+/** Items that are pasted at either end of an item's line, or into an empty item, become its siblings. */
+function fittedInList(doc: Text, at: number, markdown: string): Fitted | undefined {
+  const line = doc.lineAt(at);
+  const { quotes, indent, sign, words } = marksOf(line.text);
+  const lines = markdown.replace(/\n$/, '').split('\n');
+  const isList =
+    kindOf(lines[0] ?? '') === 'list' && lines.every(text => kindOf(text) === 'list' || !/^\S/.test(text));
+  if (sign === '' || !isList || (at > line.to - words.length && at < line.to)) return undefined;
+  const margin = marksOf(markdown).indent.length;
+  const items = lines
+    .map(text => text && quotes + indent + text.slice(Math.min(margin, marksOf(text).indent.length)))
+    .join('\n');
+  const end = line.from + items.length;
+  if (words === '') return { changes: { from: line.from, to: line.to, insert: items }, end };
+  if (at < line.to) return { changes: { from: line.from, to: line.from, insert: `${items}\n` }, end };
+  return { changes: { from: at, to: at, insert: `\n${items}` }, end: at + 1 + items.length };
+}
+
 export function fitted(
   { doc }: EditorState,
   { from, to }: { readonly from: number; readonly to: number },
   markdown: string,
 ): Fitted {
+  const amongItems = from === to ? fittedInList(doc, from, markdown) : undefined;
+  if (amongItems) return amongItems;
   const lines = markdown.split('\n');
   const [first, last] = [kindOf(lines[0] ?? ''), kindOf(lines.at(-1) ?? '')];
   const line = doc.lineAt(from);
-  const [, lead = '', mark = '', words = ''] =
-    /^(\s*(?:>\s?)*)((?:[-*+]|\d{1,9}[.)])\s+(?:\[[ xX]\]\s+)?|#{1,6}\s+)?(.*)$/s.exec(
-      line.text.slice(0, from - line.from),
-    ) ?? [];
+  const { quotes, indent, sign, gap, box, heading, words } = marksOf(line.text.slice(0, from - line.from));
+  const lead = quotes + indent;
+  const mark = sign + gap + box + heading;
   // The mark that the person has begun with is the one that comes.
   const isBegun = words === '' && mark !== '' && kindOf(mark) === first;
   const start = isBegun ? from - mark.length : from;
-  const isItem = kinds.list.test(mark);
-  const inset = lead + (isItem && first !== 'list' ? ' '.repeat(mark.replace(/\[.*/, '').length) : '');
+  const isItem = sign !== '';
+  const inset = lead + (isItem && first !== 'list' ? ' '.repeat(sign.length + gap.length) : '');
 
   let before = 0;
   // A task or a heading holds only words.
-  if (words !== '' || (!isBegun && gapOf(first) > 1 && /[[#]/.test(mark)))
+  if (words !== '' || (!isBegun && gapOf(first) > 1 && box + heading !== ''))
     before = first === 'list' && isItem ? 1 : gapOf(first);
   else if (first === 'table' && line.number > 1 && doc.line(line.number - 1).text.trim() !== '') before = 1;
 

@@ -3,11 +3,12 @@ import type { EditorState, TransactionSpec } from '@codemirror/state';
 import { asTyped, literalText } from '../../../workspace/text/stored-text.ts';
 import { cleanText } from '../../documents/markdown-files.ts';
 import { isVerbatim } from '../markup/complete-edit.ts';
-import { beginsLine, prefixOf } from '../markup/layout.ts';
+import { beginsLine } from '../markup/layout.ts';
 import { nextNumber } from '../markup/typed-text.ts';
 import { ownMarkdown } from './copy.ts';
 import { fitted, fittedInTable, hasBlockAtEdge } from './fitted.ts';
 import { isInCode, isWithin } from './surroundings.ts';
+import { marksOf } from '../../../workspace/text/line-marks.ts';
 
 /** The last key asked for plain text. Not every browser takes the formatting away then. */
 let isPlainKey = false;
@@ -28,7 +29,7 @@ export function typedMarkdown({ doc, selection }: EditorState, text: string): st
   const line = doc.lineAt(selection.main.from);
   // Behind a bullet no number begins a list.
   const number =
-    /[-*+]/.test(prefixOf(line.text)) && selection.main.from > line.from ? NaN : nextNumber(doc, line, '');
+    marksOf(line.text).sign.length === 1 && selection.main.from > line.from ? NaN : nextNumber(doc, line, '');
   return asTyped(text, number);
 }
 

@@ -1,17 +1,16 @@
 /**
- * Copying, pasting, dragging and moving text. CodeMirror's own handlers would carry the source. src/app/clipboard
+ * Copying, pasting and dragging text. CodeMirror's own handlers would carry the source. src/app/clipboard
  * comes before these, for pictures and other programs' formatting.
  */
 import { Prec, type Extension } from '@codemirror/state';
-import { EditorView, ViewPlugin, keymap, type Command } from '@codemirror/view';
+import { EditorView, ViewPlugin } from '@codemirror/view';
 import { isApple } from '../../../ui/keys.ts';
 import { wordsFrom } from '../block-marks.ts';
-import { isVerbatim } from '../markup/complete-edit.ts';
-import { isEmptyLine } from '../markup/layout.ts';
 import { cellAt } from '../preview/tables.ts';
-import { markdownIn, ownMarkdown, writeCopy } from './copy.ts';
+import { ownMarkdown, writeCopy } from './copy.ts';
 import { markdownOfPaste, notePasteKey, pasting, typedMarkdown } from './paste.ts';
 import { isInCode } from './surroundings.ts';
+import { marksOf } from '../../../workspace/text/line-marks.ts';
 
 /** Without a selection the line is copied, and is pasted as a line again. */
 let copiedLine: string | undefined;
@@ -37,7 +36,9 @@ function paste({ clipboardData }: ClipboardEvent, view: EditorView): boolean {
   if (clipboardData === null || state.readOnly) return false;
   const { head, empty } = state.selection.main;
   if (empty && copiedLine !== undefined && ownMarkdown(clipboardData) === copiedLine) {
-    const markdown = markdownOfPaste(state, clipboardData);
+    const line = markdownOfPaste(state, clipboardData);
+    // An item becomes a sibling of the one at the caret.
+    const markdown = (marksOf(line).sign && marksOf(state.doc.lineAt(head).text).indent) + line;
     view.dispatch({
       changes: { from: state.doc.lineAt(head).from, insert: `${markdown}\n` },
       selection: { anchor: head + markdown.length + 1 },
@@ -114,40 +115,6 @@ const listeners = ViewPlugin.define(view => {
   return { destroy: () => ended.abort() };
 });
 
-/** CodeMirror's command writes the neighbour anew, which would lose what others do there meanwhile. */
-const moveLines =
-  (step: 1 | -1): Command =>
-  view => {
-    const { state } = view;
-    const { doc } = state;
-    const { main } = state.selection;
-    const { from } = doc.lineAt(main.from);
-    const { to } = doc.lineAt(Math.max(main.from, main.to - 1));
-    if (state.readOnly || (step < 0 ? from === 0 : to === doc.length)) return true;
-    const neighbour = doc.lineAt(step < 0 ? from - 1 : to + 1);
-    // Rewriting an empty line loses nothing.
-    if (isEmptyLine(neighbour)) return false;
-    const text = isVerbatim(state, main) ? state.sliceDoc(from, to) : markdownIn(state, { from, to });
-    const start = step < 0 ? neighbour.from : from + neighbour.length + 1;
-    const moved = (at: number): number => start + Math.min(at - from, text.length);
-    view.dispatch({
-      changes:
-        step < 0
-          ? [
-              { from: neighbour.from, insert: `${text}\n` },
-              { from: from - 1, to },
-            ]
-          : [
-              { from, to: to + 1 },
-              { from: neighbour.to, insert: `\n${text}` },
-            ],
-      selection: { anchor: moved(main.anchor), head: moved(main.head) },
-      scrollIntoView: true,
-      userEvent: 'move.line',
-    });
-    return true;
-  };
-
 /** A phone's keyboard pastes by typing several lines at once. */
 const keyboardPaste = EditorView.inputHandler.of((view, from, to, text) => {
   if (!/\S\s*\n/.test(text) || view.compositionStarted || isInCode(view.state)) return false;
@@ -167,11 +134,3 @@ export const transfer: Extension = [
   listeners,
   keyboardPaste,
 ];
-
-/** After the keys that stop a line at code or a table, and before CodeMirror's. */
-export const lineMoves = Prec.high(
-  keymap.of([
-    { key: 'Alt-ArrowUp', run: moveLines(-1) },
-    { key: 'Alt-ArrowDown', run: moveLines(1) },
-  ]),
-);

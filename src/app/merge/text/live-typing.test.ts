@@ -31,7 +31,7 @@ async function connectedDevices(count: number, start: string) {
   pages[0]!.replace(0, 0, start);
   for (const end of mesh.ends) mesh.connect(end);
   await settle();
-  return { pages, pass, settle };
+  return { mesh, pages, pass, settle };
 }
 
 /** Yields after each key. A word begins at the start of some word or at the end, and some keys follow a corrected typo. */
@@ -135,5 +135,38 @@ test('a replacement of several words stays whole when its author types on beside
       retype(pages[who], phrase.slice(0, key), key === 0 ? 'Friday' : '', phrase.charAt(key));
       await pass(60);
     }
-  expect((await settle()).versions).toEqual([[...phrases].sort()]);
+  const { text, versions } = await settle();
+  expect(versions).toEqual([]);
+  expect([phrases, phrases.toReversed()].map(both => `Meet on ${both.join(' ')} here`)).toContain(text);
 });
+
+test('[MERGE5] a repair waits while someone types in its line, but not for typing in the next', async () => {
+  const { pages, pass } = await connectedDevices(2, 'Pay 120 to \nNext ');
+  const [ana, bo] = pages;
+  retype(ana, 'Pay ', '120', '350');
+  retype(bo, 'Pay ', '120', '481');
+  const typeFor = async (before: string, seconds: number, keyEveryMs: number) => {
+    for (let ms = 0; ms < 1000 * seconds; ms += 250) {
+      if (ms % keyEveryMs === 0) retype(ana, before, '', 'a');
+      await pass(250);
+    }
+  };
+  await typeFor(' to ', 15, 1500);
+  expect(bo!.text()).toMatch(/^Pay \d{5} /);
+  await typeFor('Next ', 8, 250);
+  expect(bo!.text()).toMatch(/^Pay (350|481) /);
+});
+
+test.for([0, 1])(
+  '[MERGE7] the words of person %i stay on their line without an open editor',
+  async typist => {
+    const { pages, mesh, pass, settle } = await connectedDevices(2, '- Food');
+    mesh.disconnect(mesh.ends[0]!);
+    retype(pages[typist], 'Food', '', ' for ten');
+    retype(pages[1 - typist], 'Food', '', '\n- Rope');
+    await pass(100);
+    await pass(5000);
+    mesh.connect(mesh.ends[0]!);
+    expect((await settle()).text).toBe('- Food for ten\n- Rope');
+  },
+);

@@ -2,16 +2,15 @@
  * Looks at what concurrent edits have made of pages and notes. Broken structure is repaired by an
  * ordinary edit, and competing replacements go to Review (docs/adr/0071-text-merges.md).
  */
-import type { DocumentId, ReplicaId } from '../../../base/ids.ts';
+import type { DocumentId } from '../../../base/ids.ts';
 import { heldBatches, windowOf } from '../../../replica/log/concurrent-batches.ts';
 import type { Replica } from '../../../replica/replica.ts';
 import { keyOf } from '../../../ui/values.ts';
 import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { isNoteOf } from '../../../workspace/model/note-ids.ts';
 import { duplicateStarts } from '../../../workspace/model/notes.ts';
-import { addToReview } from '../../../workspace/model/review.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import { closeSettledConflicts, storeVersions } from '../conflicts.ts';
+import { closeSettledConflicts } from '../conflicts.ts';
 import { isRow } from '../../editor/markup/layout.ts';
 import { runsOf } from '../../editor/markup/roles.ts';
 import { authoredRoles } from './authored-roles.ts';
@@ -26,6 +25,8 @@ import { Repair, shownOf, split, splitCells, textOf, unreadable, type Char, type
 import type { Batches } from '../../../replica/documents/text-ops.ts';
 import { undoneRivals } from './undone-rivals.ts';
 import { separateWords } from './whole-words.ts';
+import { writeRepair } from '../write-repair.ts';
+import { keepListStarts } from './list-starts.ts';
 
 type Session = SpaceSession & { readonly replica: Replica };
 
@@ -57,14 +58,15 @@ function examine(
 ): Replacement[] {
   const roles = authoredRoles(chars);
   const moved = followMoves(chars, roles, page, repair);
-
-  const left = new Set(moved.flatMap(({ passage }) => passage.map(({ id }) => id)));
+  const left = new Set(moved.flatMap(({ dropped }) => dropped));
+  const staying = chars.filter(char => !left.has(char) && !(char.isShown && repair.deleted.has(char.at)));
   // Two copies of one stored note are not two people's lines: `Note` makes one of them.
   const hasDuplicate = chars.some(({ id, insertedBy }) => insertedBy && duplicates.has(keyOf(id)));
-  const starts = hasDuplicate ? new Map<Char, string>() : lineStartsIn(chars, roles);
+  const starts = hasDuplicate ? new Map<Char, string>() : lineStartsIn(staying, roles);
   const typeOf = new Map(chars.map(char => [char.id, roles.get(char)?.type]));
   // A version has its escapes and pairs, but nothing that begins a block.
-  const inline = recent.filter(({ id }) => !left.has(id) && !/prefix|rule|fence/.test(typeOf.get(id) ?? ''));
+  const isInline = ({ id }: Char): boolean => !/prefix|rule|fence/.test(typeOf.get(id) ?? '');
+  const inline = recent.filter(char => isInline(char) && !repair.followed.has(char.id));
   const marks = new Set(inline.filter(({ id }) => typeOf.get(id) === 'open' || typeOf.get(id) === 'close'));
   const inlineStarts = new Set(
     [...starts.keys()].flatMap(
@@ -81,14 +83,9 @@ function examine(
   const kept = new Set(found.flatMap(({ kept }) => kept.map(({ id }) => id)));
   repair.delete(undoneRivals(chars).filter(({ id }) => !kept.has(id)));
   const leaving = new Set(found.flatMap(({ dropped }) => dropped.map(({ at }) => at)));
-  if (!hasDuplicate)
-    separateWords(
-      chars,
-      roles,
-      char => starts.has(char) || leaving.has(char.at) || repair.deleted.has(char.at),
-      repair,
-    );
+  if (!hasDuplicate) separateWords(chars, roles, char => starts.has(char) || leaving.has(char.at), repair);
   repairMarkup(chars, roles, starts, leaving, repair);
+  keepListStarts(chars, roles, repair);
   return found;
 }
 
@@ -116,12 +113,14 @@ function withPast(window: Batches, { delivered }: Replica): Batches {
   return held.slice(Math.max(0, Math.min(start, held.length - pastBatchesMax)));
 }
 
-function apply(
+/** Returns whether a repair waits for a typist. */
+function repairText(
   session: Session,
   documentId: DocumentId,
   weaves: readonly Weave[],
   edits: readonly Edit[],
-): void {
+  isTypedIn: (at: number) => boolean,
+): boolean {
   const repair = new Repair();
   const { replica } = session;
   const owner = readCatalogue(session.catalogue.document, session.firstPage).documents.find(one =>
@@ -131,41 +130,19 @@ function apply(
   const found = weaves.flatMap(weave =>
     examine(weave, repair, duplicates, { text: replica.text(documentId), edits }),
   );
-  for (const [at, tick] of repair.ticks) {
-    if (repair.deleted.has(at)) continue;
-    repair.deleted.add(at);
-    repair.insert(at, tick);
-  }
-  const page = session.pageOf(documentId);
-  const deviceOf = (replicaId: ReplicaId) => replica.deviceOf(replicaId);
-  // From the end, so that positions hold; at one position, the deletion comes first.
-  const changes = [
-    ...runsOf(
-      [...repair.deleted].sort((a, b) => a - b),
-      (a, b) => a + 1 === b && !repair.inserted.has(b),
-    ).map(({ 0: from = 0, length }) => ({ from, to: from + length, insert: '' })),
-    ...[...repair.inserted].map(([at, insert]) => ({ from: at, to: at, insert })),
-  ].sort((a, b) => b.from - a.from);
-  if (changes.length > 0) page.writeUntracked(changes);
-  for (const replacement of found) storeVersions(session, documentId, replacement, deviceOf);
   for (const { recent } of weaves) if (!isIncomplete(recent)) quoteWholeWords(session, documentId, recent);
-  for (const { char, text } of repair.displaced) {
-    session.catalogue.transact(catalogue =>
-      addToReview(catalogue, {
-        key: `${documentId} displaced ${keyOf(char.id)}`,
-        type: 'notice',
-        target: { documentId },
-        text: `wrote “${text}” while someone else changed that place too.`,
-        author: deviceOf(char.id.replicaId),
-      }),
-    );
-  }
+  return writeRepair(session, documentId, repair, found, isTypedIn);
 }
 
-/** `window`: from `windowOf`. False if it has to be called again later, and has changed nothing. */
-export function mergeTexts(session: Session, window: Batches, isFirst: boolean): boolean {
+/** `window`: from `windowOf`. Unless it is `done`, a later call must cover this window too. */
+export function mergeTexts(
+  session: Session,
+  window: Batches,
+  isFirst: boolean,
+  typedLinesOf: (id: DocumentId) => (at: number) => boolean,
+): 'done' | 'deferred' | 'not-ready' {
   const { replica } = session;
-  if (isReadingInserts(replica)) return false;
+  if (isReadingInserts(replica)) return 'not-ready';
   const batches = widened(isFirst ? window.slice(-firstBatchesMax) : window, replica);
   let history: ReturnType<typeof editsIn> | undefined;
   const historyOf = (id: DocumentId) =>
@@ -175,8 +152,11 @@ export function mergeTexts(session: Session, window: Batches, isFirst: boolean):
   );
   // Edits that are in no batch yet would pass for old text.
   if (texts.some(([, weaves]) => weaves === undefined || (weaves.length > 0 && replica.isBatching)))
-    return false;
-  for (const [id, weaves = []] of texts) if (weaves.length > 0) apply(session, id, weaves, historyOf(id));
+    return 'not-ready';
+  const waiting = texts.filter(
+    ([id, weaves = []]) =>
+      weaves.length > 0 && repairText(session, id, weaves, historyOf(id), typedLinesOf(id)),
+  );
   closeSettledConflicts(session);
-  return true;
+  return waiting.length > 0 ? 'deferred' : 'done';
 }

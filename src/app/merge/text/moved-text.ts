@@ -1,39 +1,23 @@
 /**
  * A move deletes a passage and writes it anew, so what others do in it meanwhile stays at the old place. This finds
- * the copy by its text. A tick is repeated there. A correction becomes a competing version there, which needs no
- * insertion, so any number of devices can do it at once.
+ * the copy by its text. A tick is repeated there. A short correction becomes a competing version there, and prose
+ * is carried there.
  */
 import { idAt } from '../../../crdt/text/id-range.ts';
 import type { Text } from '../../../crdt/text/text.ts';
 import { placeOfCharacter } from '../../../space/tables/labels.ts';
-import { isRow, prefixOf } from '../../editor/markup/layout.ts';
+import { isRow } from '../../editor/markup/layout.ts';
 import { runsOf, spanOf, type Roles } from '../../editor/markup/roles.ts';
 import type { Replacement } from './replacements.ts';
-import {
-  isBlank,
-  textOf,
-  after,
-  areConcurrent,
-  editsOf,
-  isIn,
-  isUndo,
-  roundsOf,
-  split,
-  viewOf,
-  type Edit,
-  type Char,
-  type Repair,
-} from './weave.ts';
+import { isShortValue } from '../short-value.ts';
+import { after, areConcurrent, editsOf, isBlank, isIn, isUndo, roundsOf, split, textOf } from './weave.ts';
+import type { Char, Edit, Repair } from './weave.ts';
+import { marksOf } from '../../../workspace/text/line-marks.ts';
 
 export interface EditedText {
   readonly text: Text;
   /** Also those outside the weave, since the copy may be anywhere. */
   readonly edits: readonly Edit[];
-}
-
-interface Correction extends Replacement {
-  /** The characters at the old place, which no other repair should compare. */
-  readonly passage: readonly Char[];
 }
 
 interface Move {
@@ -67,7 +51,9 @@ function* movesIn(chars: readonly Char[], roles: Roles, page: EditedText): Gener
     const isSeen = (char: Char): boolean => isIn(edit => edit !== cut && after(cut)(edit), char);
     const parts = split(chars, char => isSeen(char) && (char.text === '\n' || !char.deletedBy.includes(cut)));
     for (const [n, { lead, chars: part }] of parts.entries()) {
-      const old = part.filter(isSeen);
+      const seen = part.filter(isSeen);
+      // The copy of an item may have another depth and number.
+      const old = seen.slice(marksOf(textOf(seen)).boxAt);
       const isLine = [lead, parts[n + 1]?.lead].every(
         edge => !edge || edge.text === '\n' || roles.get(edge)?.type === 'prefix',
       );
@@ -81,8 +67,9 @@ function* movesIn(chars: readonly Char[], roles: Roles, page: EditedText): Gener
   }
 }
 
-function followTick({ old, copy }: Move, line: readonly Char[], repair: Repair): void {
-  const boxIn = (chars: readonly Char[]): number => prefixOf(textOf(chars)).search(/.\] $/);
+function followTick({ old, copy }: Move, line: readonly Char[], roles: Roles, repair: Repair): void {
+  const boxIn = (chars: readonly Char[]): number =>
+    textOf(chars.filter(char => roles.get(char)?.type === 'prefix')).search(/.\] $/);
   const box = copy[boxIn(old)];
   const wanted = line[boxIn(line)];
   if (!box?.isShown || !wanted?.isShown || box.text === wanted.text) return;
@@ -92,11 +79,11 @@ function followTick({ old, copy }: Move, line: readonly Char[], repair: Repair):
 
 /** `line`: the passage as the author of `edit` left it. */
 function correctionOf(
-  { cut, old, copy, passage }: Move,
+  { cut, old, copy }: Move,
   line: readonly Char[],
   edit: Edit,
   roles: Roles,
-): Correction[] {
+): Replacement[] {
   const wordsOf = (chars: readonly Char[]): Char[][] =>
     runsOf(
       chars.filter(char => roles.get(char)?.type !== 'prefix'),
@@ -129,7 +116,19 @@ function correctionOf(
     { replicaId: cut.replicaId, text: plain(was) },
     { replicaId: edit.replicaId, text: plain(is) },
   ];
-  return [{ first, last, versions, kept: [], dropped: written, passage }];
+  return [{ first, last, versions, kept: [], dropped: written }];
+}
+
+/** Makes the copy read as `line`. */
+function carryProse({ old, copy }: Move, line: readonly Char[], text: Text, repair: Repair): void {
+  repair.delete(copy.filter(({ at }, n) => !repair.ticks.has(at) && !line.some(char => char === old[n])));
+  for (const { lead, chars: run } of split(line, char => old.includes(char))) {
+    const place = lead ? copy[old.indexOf(lead)]?.id : text.relativePosition(copy[0]?.at ?? 0, -1).id;
+    const chars = run.filter(({ isShown }) => isShown);
+    if (!place || chars.length === 0) continue;
+    repair.delete(chars);
+    repair.carried.push({ chars, place });
+  }
 }
 
 export function followMoves(
@@ -137,21 +136,31 @@ export function followMoves(
   roles: Roles,
   page: EditedText,
   repair: Repair,
-): Correction[] {
+): Replacement[] {
   return [...movesIn(chars, roles, page)].flatMap(move => {
     const { cut, old, passage } = move;
     const edits = editsOf(passage).filter(edit => areConcurrent(edit, cut));
     const latest = edits.filter(edit => !edits.some(other => other !== edit && after(other)(edit)));
     return latest.flatMap(edit => {
+      const isTypedOn = (char: Char): boolean =>
+        char.isShown && char.insertedBy?.replicaId === edit.replicaId;
+      const view = passage.filter(char => isIn(after(edit), char) || isTypedOn(char));
       // New lines above or below it stay where they were written.
-      const lines = split(viewOf(passage, after(edit)), ({ text }) => text === '\n').filter(line =>
+      const lines = split(view, ({ text }) => text === '\n').filter(line =>
         line.chars.some(char => old.includes(char)),
       );
       const [line] = lines;
       const knewAll = old.every(({ insertedBy }) => insertedBy === undefined || after(edit)(insertedBy));
       if (line === undefined || lines.length > 1 || !knewAll) return [];
-      followTick(move, line.chars, repair);
-      return correctionOf(move, line.chars, edit, roles);
+      repair.moves.push([old[0]?.at ?? 0, move.copy[0]?.at ?? 0]);
+      followTick(move, line.chars, roles, repair);
+      const words = line.chars.filter(char => old.includes(char) || roles.get(char)?.type !== 'prefix');
+      const isShort = isShortValue(textOf(words.filter(isTypedOn)));
+      const found = isShort ? correctionOf(move, line.chars, edit, roles) : [];
+      const isCarried = !isShort && move.copy.every(({ isShown }) => isShown);
+      if (isCarried) carryProse(move, words, page.text, repair);
+      if (isCarried || found.length > 0) for (const { id } of passage) repair.followed.add(id);
+      return found;
     });
   });
 }

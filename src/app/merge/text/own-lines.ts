@@ -1,7 +1,7 @@
 /** Keeps a line that one person wrote alone apart from what others wrote at the same place meanwhile. */
-import { prefixOf } from '../../editor/markup/layout.ts';
 import { isBlank, runsOf, type Roles } from '../../editor/markup/roles.ts';
 import { after, areConcurrent, isIn, shownOf, split, textOf, viewOf, type Char, type Edit } from './weave.ts';
+import { prefixOf } from '../../../workspace/text/line-marks.ts';
 
 /** A character of content, by its index in the weave. */
 interface Written {

@@ -15,8 +15,6 @@ import { isUndo, roundsOf, unreadable, type Char, type Edit } from './weave.ts';
 import { olderInserts } from './older-inserts.ts';
 import { textOpsIn, carriedOpsIn, type Batches } from '../../../replica/documents/text-ops.ts';
 
-export type Log = Replica;
-
 /** A longer run of edited lines is left as it merged. */
 const weaveUnitsMax = 100_000;
 
@@ -31,7 +29,7 @@ const withoutLargeDeletion = (ops: readonly TextOp[]): readonly TextOp[] =>
     ? ops.filter(({ type }) => type !== 'delete')
     : ops;
 
-export function editsIn(window: Batches, log: Log): ReadonlyMap<DocumentId, readonly Edit[]> {
+export function editsIn(window: Batches, log: Replica): ReadonlyMap<DocumentId, readonly Edit[]> {
   const texts = new Map<DocumentId, Edit[]>();
   const clocks = clocksOf(window);
   for (const [order, batch] of window.entries())
@@ -132,6 +130,14 @@ function looksDamaged(lines: string): boolean {
 const restoresDigits = (edit: Edit): boolean =>
   isUndo(edit) && edit.ops.some(op => op.type === 'insert' && /\p{N}/u.test(op.text));
 
+/** Someone who paused after a space has typed on, up to another person's word. */
+const reachesOthersWord = (text: Text, { ops, replicaId }: Edit): boolean =>
+  ops.some(op => {
+    const at = op.type === 'insert' ? positionOf(text, op.id, op.text.length - 1) : undefined;
+    if (at === undefined || !/^\S[\p{L}\p{N}]/u.test(text.slice(at, at + 2))) return false;
+    return text.tree.agentOf(text.tree.blocks.locate(at + 1)).replicaId !== replicaId;
+  });
+
 export interface Weave {
   /** With every edit of the history. */
   readonly chars: readonly Char[];
@@ -176,7 +182,7 @@ function charsIn({ tree }: Text, whole: string, { from, to }: Stretch, deleted: 
 function woven(
   regions: readonly Char[][],
   edits: readonly Edit[],
-  log: Log,
+  log: Replica,
 ): { weaves: Char[][]; isComplete: boolean } {
   const copies = regions.map(chars => chars.map((char): Char => ({ ...char, deletedBy: [] })));
   const byId = new Map<string, Map<number, Char>>();
@@ -206,13 +212,14 @@ export function weavesOf(
   text: Text,
   edits: readonly Edit[],
   history: () => readonly Edit[],
-  log: Log,
+  log: Replica,
 ): Weave[] | undefined {
   const rounds = roundsOf(edits);
   // The log does not tell an undone insertion from another deletion.
   const suspects = new Set([
     ...rounds.flat(),
     ...edits.filter(edit => isUndo(edit) || edit.ops.some(({ type }) => type === 'delete')),
+    ...edits.filter(edit => reachesOthersWord(text, edit)),
   ]);
   if (suspects.size === 0) return [];
   const whole = text.toString();
@@ -220,7 +227,7 @@ export function weavesOf(
     ({ from, to, edits: here }) =>
       to - from <= weaveUnitsMax &&
       (roundsOf([...here].sort((a, b) => a.order - b.order)).length > 0 ||
-        [...here].some(restoresDigits) ||
+        [...here].some(edit => restoresDigits(edit) || reachesOthersWord(text, edit)) ||
         looksDamaged(whole.slice(from, to))),
   );
   if (regions.length === 0) return [];
@@ -269,7 +276,7 @@ export function weavesOf(
  * Tombstones have no text. This walks back through memory only until it has found theirs, and decodes
  * only the batches that hold some. False if it has to wait for the disk.
  */
-function readDeleted(chars: readonly Char[], log: Log, note: (op: TextOp) => void): boolean {
+function readDeleted(chars: readonly Char[], log: Replica, note: (op: TextOp) => void): boolean {
   // By author, the latest last.
   const missing = new Map<string, Char[]>();
   for (const char of chars.filter(({ text }) => text === '').sort((a, b) => a.id.counter - b.id.counter))

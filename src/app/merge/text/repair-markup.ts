@@ -1,17 +1,10 @@
 /** Restores the markup of merged lines, by the same rules as the editor's keys (src/app/editor/markup). */
 import { changesTo, restoreMarkup } from '../../editor/markup/restore.ts';
-import {
-  assign,
-  runsOf,
-  spanOf,
-  textOf,
-  unitsOf,
-  type Roles,
-  type Span,
-  type Unit,
-} from '../../editor/markup/roles.ts';
+import { assign, runsOf, spanOf, textOf, unitsOf } from '../../editor/markup/roles.ts';
+import type { Roles, Span, Unit } from '../../editor/markup/roles.ts';
 import { repeatedBreaks } from './own-lines.ts';
 import { after, areConcurrent, isIn, isUndo, shownOf, type Char, type Repair } from './weave.ts';
+import { boxContent } from '../../../workspace/text/line-marks.ts';
 
 const editOf = (unit: Unit | undefined) => (unit as Partial<Char> | undefined)?.insertedBy;
 
@@ -35,7 +28,7 @@ function orphanedPrefixes(chars: readonly Char[], roles: Roles): Char[] {
 
 /** Undoing a tick that a repair has dropped brings the blank back beside the other person's tick. The blank stays. */
 function undoneTicks(shown: readonly Char[], roles: Roles): Char[] {
-  return [...textOf(shown).matchAll(/(?<=\[)[ xX]{2,}(?=\])/g)].flatMap(({ index, 0: { length } }) => {
+  return [...textOf(shown).matchAll(boxContent)].flatMap(({ index, 0: { length } }) => {
     const box = shown.slice(index, index + length).filter(char => roles.has(char));
     const restored = box.find(({ insertedBy }) => insertedBy && isUndo(insertedBy));
     return restored ? box.filter(char => char !== restored) : [];

@@ -3,23 +3,9 @@ import type { ReplicaId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import { readInline } from '../../editor/markup/read.ts';
 import { runsOf } from '../../editor/markup/roles.ts';
-import {
-  after,
-  editsOf,
-  isBlank,
-  isIn,
-  roundsOf,
-  shownOf,
-  split,
-  textOf,
-  viewOf,
-  unreadable,
-  type Char,
-  type Edit,
-  type Repair,
-  type Side,
-  type Version,
-} from './weave.ts';
+import { isShortValue } from '../short-value.ts';
+import { after, editsOf, isBlank, isIn, isUndo, roundsOf, shownOf, split, textOf, viewOf } from './weave.ts';
+import { unreadable, type Char, type Edit, type Repair, type Version } from './weave.ts';
 
 export interface Replacement {
   /** The ends of the version that stays in the text. */
@@ -30,107 +16,75 @@ export interface Replacement {
   /** Its letters, some of which other sides may have deleted. */
   readonly kept: readonly Char[];
   readonly dropped: readonly Char[];
+  /** Each side's letters, if all typed a word of their own, which they may go on with. */
+  readonly typed?: readonly (readonly Char[])[];
+}
+
+/** One author. The version has what they knew when they began here, and their own edits since. */
+interface Side {
+  readonly replicaId: ReplicaId;
+  readonly version: Version;
 }
 
 /** Scripts without spaces have no cheap word boundary, so each untouched letter of theirs is one. */
 const boundary = /[\s*_~[\]()、。，\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}]/u;
-const wordsIn = (text: string): string[] =>
-  text.match(/(?:[\p{L}\p{M}\p{N}]|(?<=\p{N})[.,:/-](?=\p{N}))+/gu) ?? [];
-const numbersIn = (text: string): string[] => text.match(/\p{N}+(?:[.,:/-]\p{N}+)*/gu) ?? [];
+const word = /(?:[\p{L}\p{M}\p{N}]|(?<=\p{N})[.,:/-](?=\p{N}))+/gu;
+const wordsIn = (chars: readonly Char[]): Char[][] =>
+  [...textOf(chars).matchAll(word)].map(({ index, 0: { length } }) => chars.slice(index, index + length));
+const numbersIn = (chars: readonly Char[]): string[] =>
+  wordsIn(chars)
+    .map(textOf)
+    .filter(text => /\p{N}/u.test(text));
 
 /**
- * Each author's version is what they saw at their last deletion here, plus what they typed afterwards. So typing
- * on beside someone else's letters does not accept those, and a repair stands for the version that it left.
+ * Each author's version is what they saw when they last deleted another's letter here, plus what they typed afterwards.
+ * So typing on beside someone else's letters does not accept those, and a repair stands for the version that it left.
  */
-function rivalsOf(round: readonly Edit[], letters: readonly Char[]): { base: Version; sides: Side[] } {
-  const deletions = new Set(letters.flatMap(({ deletedBy }) => deletedBy));
+function sidesOf(letters: readonly Char[]): Side[] {
+  const deletions = new Set(
+    letters.flatMap(({ insertedBy, deletedBy }) =>
+      deletedBy.some(edit => edit.replicaId !== insertedBy?.replicaId) ? deletedBy : [],
+    ),
+  );
+  const edits = editsOf(letters);
+  const decision = edits.findLast(edit => deletions.has(edit));
+  // Whoever deletes here after seeing all of it has decided, and is in no round.
+  const round = roundsOf(edits).find(one => decision === undefined || one.includes(decision)) ?? [];
   const authors = new Map<number, { readonly seen: Edit; readonly last: Edit }>();
   for (const edit of round) {
     const known = authors.get(edit.clock.chain);
     authors.set(edit.clock.chain, { seen: known && !deletions.has(edit) ? known.seen : edit, last: edit });
   }
   const all = [...authors.values()];
-  const sides = all
+  return all
     .filter(one => !all.some(other => other !== one && after(other.seen)(one.last)))
     .map(({ seen }): Side => ({
       replicaId: seen.replicaId,
       version: edit => edit.clock.chain === seen.clock.chain || after(seen)(edit),
     }));
-  return { base: edit => sides.every(({ version }) => version(edit)), sides };
-}
-
-/** Two corrections of one word, with an untouched letter between them, add up. Those of a number do not. */
-function areApart(letters: readonly Char[], base: Version, sides: readonly Side[]): boolean {
-  const isUntouched = (char: Char): boolean => char.isShown && isIn(base, char);
-  return (
-    !/\p{N}/u.test(textOf(letters)) &&
-    split(letters, isUntouched).every(
-      ({ chars }) =>
-        sides.filter(({ version }) => chars.some(char => isIn(version, char) !== isIn(base, char))).length <
-        2,
-    )
-  );
-}
-
-/** One side has corrected a word whose other letters are gone: of "120" made "125", only the "5" would stay. */
-function isOrphanedCorrection(letters: readonly Char[], base: Version, version: Version): boolean {
-  const known = letters.filter(char => isIn(base, char) || isIn(version, char));
-  return split(known, isBlank).some(
-    ({ chars: word }) =>
-      word.some(char => char.isShown && !isIn(base, char)) &&
-      word.some(char => !isIn(version, char)) &&
-      word.some(char => !char.isShown && isIn(version, char)),
-  );
 }
 
 const typoLifeMsMax = 3000;
 
-/**
- * Whether its author alone deleted it, right after typing it. Others may have typed beside it meanwhile, but they
- * did not build on it. That does not hold for a digit, without which a number is another number.
- */
+/** Its author alone took it back at once, or moved it. Nobody built on it, unless it is a digit of a number. */
 export const isTypo = ({ insertedBy, deletedBy, isShown, text }: Char): boolean =>
   !isShown &&
-  !/\p{N}/u.test(text) &&
   deletedBy.every(
-    ({ replicaId, wallMs }) =>
-      replicaId === insertedBy?.replicaId && wallMs - insertedBy.wallMs <= typoLifeMsMax,
+    edit =>
+      edit.replicaId === insertedBy?.replicaId &&
+      (isUndo(edit) || (edit.wallMs - insertedBy.wallMs <= typoLifeMsMax && !/\p{N}/u.test(text))),
   );
 
-function isCompeting(
-  letters: readonly Char[],
-  base: Version,
-  sides: readonly Side[],
-  isCell: boolean,
-): boolean {
-  const old = viewOf(letters, base);
-  const shown = shownOf(letters);
-  const texts = sides.map(({ version }) => textOf(viewOf(letters, version)));
-  const isInvented = (partsOf: (text: string) => string[]): boolean => {
-    const written = new Set(texts.flatMap(partsOf));
-    return partsOf(textOf(shown)).some(part => !written.has(part));
-  };
-  if (sides.some(({ version }) => isOrphanedCorrection(letters, base, version)) && old.some(isBlank))
-    return true;
-  if (old.some(isBlank) && texts.filter(text => text.trim() !== '').length < 2) return false;
-  if (isInvented(numbersIn)) return true;
-  // Deleting or replacing a passage competes with nothing that was merely typed in it or beside it.
-  const replacers = sides.filter(
-    ({ version }) =>
-      old.some(char => !isBlank(char) && !isIn(version, char)) &&
-      shown.some(char => !isIn(base, char) && isIn(version, char)),
-  );
-  if (old.some(({ text }) => text === '\n') || (replacers.length < 2 && old.some(isBlank))) return false;
-  if ((!isCell && old.every(({ isShown }) => isShown)) || areApart(letters, base, sides)) return false;
-  const writers = sides.filter(({ version }) => shown.some(char => !isIn(base, char) && isIn(version, char)));
+/** Whether the merge shows a number that nobody wrote, or a correction without the rest of its word. */
+function isGarbled(letters: readonly Char[], base: Version, sides: readonly Side[]): boolean {
+  const views = sides.map(({ version }) => viewOf(letters, version));
+  const written = views.flatMap(numbersIn);
+  const isStranded = (chars: readonly Char[]): boolean =>
+    chars.some(char => isIn(base, char)) &&
+    chars.some(char => char.isShown) &&
+    !viewOf(shownOf(chars), base).length;
   return (
-    new Set(texts).size === 1 ||
-    isInvented(wordsIn) ||
-    (old.length === 0 && writers.length > 1) ||
-    // One deletion that two sides have seen is not two replacements.
-    old.some(
-      char => char.deletedBy.length > 1 && writers.filter(({ version }) => !isIn(version, char)).length > 1,
-    )
+    numbersIn(shownOf(letters)).some(one => !written.includes(one)) || views.flatMap(wordsIn).some(isStranded)
   );
 }
 
@@ -144,25 +98,26 @@ function replacementOf(
   base: Version,
   sides: readonly Side[],
 ): Replacement[] {
+  const prose = shownOf(token).filter(char => isBlank(char) && !letters.includes(char));
   const ranked = sides
     .map(({ replicaId, version }) => {
       const kept = viewOf(letters, version);
       const missing = kept.filter(({ isShown }) => !isShown);
+      const isInterrupted = prose.some(({ at }) => (kept[0]?.at ?? at) < at && at < (kept.at(-1)?.at ?? at));
       const own = kept.find(char => !isIn(base, char) && !isBlank(char));
       return {
         replicaId: own?.insertedBy?.replicaId ?? replicaId,
         text: textOf(kept).trim(),
         styled: viewOf(token, version),
         kept,
-        rank: missing.some(isBlank) ? 2 : Number(kept.every(isBlank)),
+        rank: isInterrupted || missing.some(isBlank) ? 2 : Number(kept.every(isBlank)),
         missing: missing.length,
         at: own ? letters.indexOf(own) : letters.length,
       };
     })
     .sort((a, b) => a.rank - b.rank || a.missing - b.missing || a.at - b.at || (a.text < b.text ? -1 : 1));
   const kept = ranked[0]?.kept ?? [];
-  const staying = new Set(kept);
-  const dropped = shownOf(letters).filter(char => !staying.has(char));
+  const dropped = shownOf(letters).filter(char => !kept.includes(char));
   const first = kept.find(char => !isBlank(char)) ?? dropped[0] ?? letters[0];
   const last = kept.findLast(char => !isBlank(char)) ?? first;
   // A version has its marks only in pairs, and only if none stay in the text, with which they could pair instead.
@@ -209,8 +164,8 @@ export function replacementsIn(
   isCell: boolean,
   repair: Repair,
 ): Replacement[] {
-  const contested = new Set(roundsOf(editsOf(chars.filter(char => !marks.has(char)))).flat());
-  if (contested.size === 0) return [];
+  const contested = roundsOf(editsOf(chars.filter(char => !marks.has(char))))[0]?.[0];
+  if (contested === undefined) return [];
   // No version reaches across a line break that is still there, or a table's pipes and padding.
   const syntax = new Set(
     chars.filter(
@@ -227,28 +182,59 @@ export function replacementsIn(
   const isBoundary = (char: Char): boolean =>
     syntax.has(char) ||
     shared.has(char) ||
-    (isSeparator(char) && !(char.insertedBy && contested.has(char.insertedBy)));
+    (isSeparator(char) && (char.insertedBy?.order ?? -1) < contested.order);
   return split(chars, isBoundary).flatMap(({ chars: token }) => {
-    const letters = token.filter(char => !marks.has(char));
-    const round = roundsOf(editsOf(letters)).at(-1);
-    if (round === undefined) return [];
-    // Whoever deletes here after seeing all of it has decided. Typing on decides nothing.
-    const end = round.at(-1)?.order ?? 0;
-    if (letters.some(({ deletedBy }) => deletedBy.some(({ order }) => order > end))) return [];
-
-    const { base, sides } = rivalsOf(round, letters);
-    // What was typed after the round by someone who took no part in it belongs to no version, and stays.
-    const disputed = letters.filter(
-      char => !char.isShown || sides.some(({ version }) => isIn(version, char)),
+    const sides = sidesOf(token.filter(char => !marks.has(char)));
+    const base: Version = edit => sides.every(({ version }) => version(edit));
+    // What was typed later by someone who took no part belongs to no version, and stays.
+    const letters = token.filter(
+      char =>
+        !marks.has(char) &&
+        !typos.has(char.id) &&
+        (!char.isShown || sides.some(({ version }) => isIn(version, char))),
     );
-    const shown = shownOf(disputed);
-    const texts = sides.map(({ version }) => textOf(viewOf(disputed, version)));
-    if (sides.length < 2 || texts.includes(textOf(shown))) return [];
-    const intended = disputed.filter(char => !typos.has(char.id));
-    if (!isCompeting(intended, base, sides, isCell)) return [];
-    if (texts.join().includes(unreadable)) return [];
-    if (new Set(texts).size > 1) return replacementOf(token, disputed, base, sides);
-    repair.rewrite(shown, texts[0] ?? '', letters[0]?.at ?? 0);
+    const views = sides.map(({ version }) => viewOf(letters, version));
+    const texts = views.map(textOf);
+    if (sides.length < 2 || texts.includes(textOf(shownOf(letters))) || texts.join().includes(unreadable))
+      return [];
+
+    const old = viewOf(letters, base);
+    const isNew = (char: Char): boolean => char.isShown && !isIn(base, char);
+    const writers = views.filter(view => view.some(isNew));
+    const areRivals =
+      (isCell && old.length === 0 && writers.length > 1) ||
+      // One deletion that two sides have seen is not two replacements.
+      old.some(
+        char =>
+          !isBlank(char) &&
+          char.deletedBy.length > 1 &&
+          writers.filter(view => !view.includes(char)).length > 1,
+      );
+    if (new Set(texts).size === 1) {
+      if (areRivals || isGarbled(letters, base, sides))
+        repair.rewrite(shownOf(letters), texts[0] ?? '', letters[0]?.at ?? 0);
+      return [];
+    }
+    const typed = writers.map(view => view.filter(isNew)).sort(([a], [b]) => (a?.at ?? 0) - (b?.at ?? 0));
+    const corrected = views
+      .flatMap(wordsIn)
+      .filter(one => one.some(isNew) && one.some(char => old.includes(char)));
+    if (texts.every(isShortValue) && (areRivals || isGarbled(letters, base, sides)))
+      return replacementOf(token, letters, base, sides).map(one =>
+        corrected.length > 0 ? one : { ...one, typed },
+      );
+    // Prose stays. Of its letters, only those that correct an old word can compete.
+    const corrections = new Set(corrected.filter(one => isShortValue(textOf(one))).flat());
+    const value = letters.filter(char => !isNew(char) || corrections.has(char));
+    const isCorrected = views.some(
+      view => view.some(char => corrections.has(char)) && old.some(char => !view.includes(char)),
+    );
+    if (isCorrected && isGarbled(value, base, sides)) return replacementOf(letters, value, base, sides);
+    for (const own of areRivals ? typed : []) {
+      const first = typed.find(other => textOf(other) === textOf(own)) ?? own;
+      repair.delete(own.filter(char => !first.includes(char)));
+      repair.rivals.push(...first.slice(0, 1).filter(char => !corrections.has(char)));
+    }
     return [];
   });
 }

@@ -7,6 +7,7 @@ import type { OpId } from '../../../crdt/context.ts';
 import type { KnownText } from '../../../crdt/text/deleted-text.ts';
 import type { TextOp } from '../../../crdt/text/messages.ts';
 import { knows, type Clock } from '../../../replica/log/concurrent-batches.ts';
+import { isBlank, textOf } from '../../editor/markup/roles.ts';
 
 /** What one batch did to one text. */
 export interface Edit {
@@ -51,8 +52,7 @@ export const isIn = (version: Version, { insertedBy, deletedBy }: Char): boolean
 export const viewOf = (chars: readonly Char[], version: Version): Char[] =>
   chars.filter(char => isIn(version, char));
 export const shownOf = (chars: readonly Char[]): Char[] => chars.filter(({ isShown }) => isShown);
-export const textOf = (chars: readonly Char[]): string => chars.map(({ text }) => text).join('');
-export const isBlank = ({ text }: Char): boolean => text.trim() === '';
+export { isBlank, textOf };
 
 /** Joins the halves of surrogate pairs. */
 export const charactersOf = (chars: readonly Char[]): KnownText[] =>
@@ -109,12 +109,6 @@ export function roundsOf(edits: readonly Edit[]): Edit[][] {
     .filter(({ length }) => length > 1);
 }
 
-/** One author of a round. The version has what they knew at its beginning, and their own edits since. */
-export interface Side {
-  readonly replicaId: ReplicaId;
-  readonly version: Version;
-}
-
 /**
  * Changes to the present text. Several devices may make them at once. Deletions are idempotent.
  * Insertions are then there twice, which the next round sees as the same edit by two authors, and
@@ -127,10 +121,15 @@ export class Repair {
   /** The new content of boxes, by position. They may lie in any weave, so they are written after all of those. */
   readonly ticks = new Map<number, string>();
   /** What an author wrote that has no place any more. */
-  readonly displaced: {
-    readonly char: Char;
-    readonly text: string;
-  }[] = [];
+  readonly displaced: { readonly char: Char; readonly text: string }[] = [];
+  /** The first character of each longer rival. */
+  readonly rivals: Char[] = [];
+  /** The old and the new position of each moved line. They are repaired together or not at all. */
+  readonly moves: (readonly [number, number])[] = [];
+  /** The characters at the old places of those lines, which no other repair should compare. */
+  readonly followed = new Set<OpId>();
+  /** Prose that follows its moved line, to behind the character `place`. */
+  readonly carried: { readonly chars: readonly Char[]; readonly place: OpId }[] = [];
 
   delete(chars: readonly Char[]): void {
     for (const char of shownOf(chars)) this.deleted.add(char.at);

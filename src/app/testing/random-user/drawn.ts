@@ -5,7 +5,7 @@ import type { Drawn, DrawnLine, Grid } from './driver.ts';
 export function drawnIn(root: Element): Drawn {
   const lines: DrawnLine[] = [];
   const tables: Grid[] = [];
-  const blank = { text: '', isCode: false, isTicked: false, number: '' };
+  const blank = { text: '', isCode: false, isTicked: false, number: '', item: '' };
   let line = { ...blank };
   const endLine = (): void => {
     if (line.text.trim() !== '') lines.push({ ...line, text: line.text.trim() });
@@ -19,6 +19,16 @@ export function drawnIn(root: Element): Drawn {
   };
   const cellOf = (cell: Element): string =>
     cell.querySelector<HTMLInputElement>('input, textarea')?.value ?? textOf(cell);
+  const itemOf = (element: Element): string => {
+    const isTask = element.querySelector('input')?.closest('li, .md-li') === element;
+    const sign = element.matches('li')
+      ? line.number || '•'
+      : (element.querySelector('.md-dot')?.textContent ?? '');
+    let depth = Number(/md-li-(\d)/.exec(element.className)?.[1] ?? 1) - 1;
+    for (let outer = element.parentElement; outer; outer = outer.parentElement)
+      if (outer.matches('li')) depth++;
+    return '→'.repeat(depth) + (isTask ? '☐' : sign);
+  };
   const read = (node: Node): void => {
     if (node instanceof HTMLTableElement) tables.push([...node.rows].map(row => [...row.cells].map(cellOf)));
     else if (node instanceof HTMLInputElement) line.isTicked = node.checked;
@@ -34,6 +44,7 @@ export function drawnIn(root: Element): Drawn {
       const list = node.parentElement;
       if (list instanceof HTMLOListElement)
         line.number = `${String(list.start + [...list.children].indexOf(node))}.`;
+      if (node.matches('li, .md-li')) line.item = itemOf(node);
       node.childNodes.forEach(read);
       if (isBlock) endLine();
     }

@@ -28,6 +28,8 @@ export interface Look {
   readonly placeless: readonly string[];
   /** What Review quotes with Restore. */
   readonly quoted: readonly string[];
+  /** The lines with longer rivals that Review points to. */
+  readonly rivals: readonly string[];
 }
 
 export interface DrawnLine {
@@ -36,6 +38,8 @@ export interface DrawnLine {
   readonly isTicked: boolean;
   /** The number that is drawn before it, such as `3.`. */
   readonly number: string;
+  /** If it begins a list item: an arrow for each level of nesting, and then `•`, `☐` or its number. */
+  readonly item: string;
 }
 
 /** A page as someone reads it. `lines` are those outside its tables. */
@@ -94,6 +98,10 @@ export interface Device {
 
 export interface Driver {
   readonly devices: readonly Device[];
+  /** Whether one device loses the focus when another gets it. */
+  readonly sharesFocus: boolean;
+  /** Of all present links, one way. */
+  setDelay(delayMs: number): Promise<void>;
   wait(forMs: number): Promise<void>;
   /** Connects all devices, and waits until all is delivered. Throws if repairs do not come to rest. */
   settle(): Promise<void>;

@@ -4,7 +4,7 @@ import type { Device, Driver } from './driver.ts';
 import { openInPage } from './in-page.ts';
 import { textsOn } from './screen.ts';
 
-/** `place`: some of the text, with `‸` at the caret or at both ends of the selection. `keys`: text, with named keys in braces. */
+/** `place`: some of the text, with `‸` at the caret or at both ends of the selection; if empty, the caret stays. `keys`: text, with named keys in braces. */
 type Turn = readonly [device: number, place: string, keys: string] | 'meet';
 
 let driver: Driver;
@@ -12,12 +12,15 @@ afterEach(() => driver.close());
 
 async function act(device: Device, place: string, keys: string): Promise<void> {
   await device.focus();
-  const start = (await device.look()).source.indexOf(place.replaceAll('‸', ''));
-  expect(start, place).toBeGreaterThanOrEqual(0);
-  const anchor = start + place.indexOf('‸');
-  await device.select(anchor, Math.max(anchor, start + place.lastIndexOf('‸') - 1));
+  if (place !== '') {
+    const start = (await device.look()).source.indexOf(place.replaceAll('‸', ''));
+    expect(start, place).toBeGreaterThanOrEqual(0);
+    const anchor = start + place.indexOf('‸');
+    await device.select(anchor, Math.max(anchor, start + place.lastIndexOf('‸') - 1));
+  }
   for (const [part, name] of keys.matchAll(/\{(.+?)\}|[^{]+/g))
     if (name === 'cut') await device.copy(true);
+    else if (name === 'reload') await device.reload();
     else if (name === 'paste') await device.paste();
     else await (name ? device.press(name) : device.type(part));
 }
@@ -32,7 +35,9 @@ async function merged(text: string, turns: readonly Turn[]): Promise<string> {
   return sources[0]!;
 }
 
-const stories: readonly (readonly [name: string, text: string, turns: readonly Turn[], result: RegExp])[] = [
+type Story = readonly [name: string, text: string, turns: readonly Turn[], result: RegExp];
+
+const stories: readonly Story[] = [
   [
     'two people on one empty line get two lines',
     'A\n\n',
@@ -193,6 +198,146 @@ const stories: readonly (readonly [name: string, text: string, turns: readonly T
     [[0, '‸', '{Mod-a}\n'], 'meet', [1, '‸', '# '], 'meet', [0, '‸', '{Mod-z}']],
     /^# a\n\nb\n\nc\n\nd$/,
   ],
+  [
+    '[MERGE2] dates compete',
+    'On tbd.',
+    [
+      [0, '‸tbd‸', '3 April'],
+      [1, '‸tbd‸', 'Sat, May 8th'],
+    ],
+    /^On (3 April|Sat, May 8th)\.$/,
+  ],
+  [
+    '[MERGE2] a corrected number competes, and the words behind it stay',
+    'Pay 120',
+    [
+      [0, '12‸0‸', '5 euros now'],
+      [1, '‸1‸20', '2'],
+    ],
+    /^Pay (125|220) euros now$/,
+  ],
+  [
+    '[MERGE3] a word and a sentence both stay',
+    'Who: tbd.',
+    [
+      [0, '‸tbd‸', 'Ana'],
+      [1, '‸tbd‸', 'ask Bo'],
+    ],
+    /^Who: (Ana ask Bo|ask Bo Ana)\.$/,
+  ],
+  [
+    '[MERGE3] so do sentences without spaces',
+    '注: 未定',
+    [
+      [0, '‸未定‸', '明天去买绳子'],
+      [1, '‸未定‸', '十米就够了'],
+    ],
+    /^注: \S{5,6} \S{5,6}$/,
+  ],
+  [
+    '[MERGE4] the same sentence is there once',
+    'Who: tbd',
+    [
+      [0, '‸tbd‸', 'ask Bo'],
+      [1, '‸tbd‸', 'ask Bo'],
+    ],
+    /^Who: ask Bo$/,
+  ],
+  [
+    '[MERGE4] also beside a third',
+    'Who: tbd',
+    [
+      [0, '‸tbd‸', 'ask Bo'],
+      [1, '‸tbd‸', 'ask Bo'],
+      [2, '‸tbd‸', 'not me'],
+    ],
+    /^Who: (ask Bo not me|not me ask Bo)$/,
+  ],
+  [
+    '[MERGE6] a word that competes is continued after a reload',
+    'Who: tbd',
+    [
+      [0, '‸tbd‸', 'Ana'],
+      [1, '‸tbd‸', 'Bo'],
+      'meet',
+      [1, '', '{reload}'],
+      [1, '', '{Mod-End} buys it'],
+      'meet',
+      [0, '', ' calls'],
+    ],
+    /^Who: (Ana calls Bo buys it|Bo buys it Ana calls)$/,
+  ],
+  [
+    '[MERGE7] Enter leaves a caret behind its space',
+    '- Food',
+    [[0, 'd‸', ' for '], 'meet', [1, 'for ‸', '\nRope'], 'meet', [0, '', 'ten']],
+    /^- Food for ten\n- Rope$/,
+  ],
+  ...[0, 1].flatMap((typist): Story[] => [
+    [
+      `[MERGE7] bold words of person ${String(typist)} stay on their line`,
+      '- Food',
+      [[typist, 'd‸', ' {Mod-b}for'], [1 - typist, 'd‸', '\nRope'], 'meet', [typist, '', ' ten']],
+      /^- Food \*\*for ten\*\*\n- Rope$/,
+    ],
+    [
+      `[MERGE7] person ${String(typist)} can undo such words`,
+      '- Food',
+      [[typist, 'd‸', ' for'], [1 - typist, 'd‸', '\nRope'], 'meet', [typist, '', '{Mod-z}']],
+      /^- Food\n- Rope$/,
+    ],
+    [
+      `[MERGE7] code of person ${String(typist)} stays on its line`,
+      '```\nls\n```',
+      [
+        [typist, 's‸', ' -l'],
+        [1 - typist, 's‸', '\npwd'],
+      ],
+      /\nls -l\npwd\n/,
+    ],
+  ]),
+  [
+    '[MERGE8] a sentence follows its moved item',
+    '1. Hi\n2. Fees tbd\n3. Trip',
+    [[0, 'Fees‸', '{Alt-ArrowUp}'], [1, '‸tbd‸', 'are due'], 'meet', [1, '', ' now']],
+    /^1\. Fees are due now\n\d\. Hi\n3\. Trip$/,
+  ],
+  [
+    '[MERGE8] also downwards',
+    '- [ ] Fees\n- [ ] Trip',
+    [
+      [0, 'Fees‸', '{Alt-ArrowDown}'],
+      [1, 'Fees‸', ' are due{Mod-Enter}'],
+    ],
+    /^- \[ \] Trip\n- \[x\] Fees are due$/,
+  ],
+  [
+    '[MERGE9] two people delete the first item',
+    '1. a\n2. b\n3. c',
+    [
+      [0, '‸1. a\n‸', '{Delete}'],
+      [1, '‸1. a\n‸', '{Delete}'],
+    ],
+    /^1\. b\n3\. c$/,
+  ],
+  [
+    '[MERGE9] they delete one item each',
+    '1. a\n2. b\n3. c',
+    [
+      [0, '‸1. a\n‸', '{Delete}'],
+      [1, '‸2. b\n‸', '{Delete}'],
+    ],
+    /^1\. c$/,
+  ],
+  [
+    '[MERGE9] one deletes the first item, and one adds a second',
+    '1. a\n2. b',
+    [
+      [0, '‸1. a\n‸', '{Delete}'],
+      [1, 'a‸', '\nc'],
+    ],
+    /^\n?1\. c\n\d\. b$/,
+  ],
 ];
 
 for (const [n, [name, text, turns, result]] of stories.entries())
@@ -260,3 +405,14 @@ test.for([
     expect(await screens()).toBe(`A\nRoof\n${line}\nEnd`);
   },
 );
+
+test('[MERGE3] Review quotes longer rivals until someone keeps them', { tags: 'rest' }, async () => {
+  const text = await merged('Who: tbd', [
+    [0, '‸tbd‸', 'not me'],
+    [1, '‸tbd‸', 'ask Bo'],
+  ]);
+  const cy = driver.devices[2]!;
+  expect((await cy.look()).rivals).toEqual([text]);
+  await cy.click('review', (await cy.actionIds('review')).indexOf('Keep'));
+  expect([await screens(), (await driver.devices[0]!.look()).rivals]).toEqual([text, []]);
+});

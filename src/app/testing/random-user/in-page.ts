@@ -39,7 +39,7 @@ import { copy, keysIn, lookAt, paste, selectInField, drag, find, pasteText, type
 
 const tickMs = 250;
 /** Longer than a delivery and the pause that upkeep waits for. */
-const restMs = 2500;
+const restMs = 3000;
 const roundsMax = 12;
 
 class InPageDevice implements Device {
@@ -264,6 +264,11 @@ export const openInPage: OpenDriver = async (count, text) => {
   for (const device of devices) await device.select(text.length, text.length);
   return {
     devices,
+    sharesFocus: true,
+    setDelay(delayMs) {
+      mesh.setDelay(delayMs);
+      return microtasks();
+    },
     wait: forMs => mesh.run(forMs),
     settle,
     async erase() {

@@ -69,6 +69,10 @@ export class Mesh implements Medium {
     });
   }
 
+  setDelay(delayMs: number): void {
+    for (const [linkId, link] of this.#links) this.#links.set(linkId, { ...link, delayMs });
+  }
+
   connect(end: End): void {
     if (this.#online.has(end)) return;
     for (const other of this.#online) this.#link([end, other]);

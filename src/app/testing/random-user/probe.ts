@@ -16,6 +16,7 @@ export { drawnIn };
 export function lookAt({ state, contentDOM }: EditorView, session: SpaceSession): Look {
   const open = contentDOM.querySelector<HTMLTableCellElement>('[data-open]') ?? undefined;
   const tables = [...contentDOM.querySelectorAll('table')];
+  const entries = entriesFor(session);
   return {
     source: state.doc.toString(),
     from: state.selection.main.from,
@@ -34,7 +35,8 @@ export function lookAt({ state, contentDOM }: EditorView, session: SpaceSession)
     placeless: openConflicts(session)
       .filter(one => !isDrawable(session.pageOf(one.documentId).crdt(), one))
       .flatMap(versionTexts),
-    quoted: entriesFor(session).map(({ text }) => text),
+    quoted: entries.flatMap(({ type, text }) => (type === 'rivals' ? [] : text)),
+    rivals: entries.flatMap(({ type, text }) => (type === 'rivals' ? text : [])),
   };
 }
 

@@ -5,6 +5,7 @@ import '../../../ui/tokens.css';
 import { openInPage } from './in-page.ts';
 import { reportOf, runSeed, runStory } from './run-story.ts';
 import { Stories, type Story } from './story.ts';
+import { parseSeeds, range } from './seeds.ts';
 
 const settings = import.meta.env as Readonly<Record<string, string | undefined>>;
 const firstSeed = inject('properties').seed;
@@ -16,8 +17,6 @@ beforeAll(async () => {
   // A key follows links.
   vi.spyOn(window, 'open').mockReturnValue(null);
 });
-
-const range = (first: number, count: number): number[] => Array.from({ length: count }, (_, n) => first + n);
 
 async function expectSeeds(seeds: readonly number[]): Promise<void> {
   const reports: string[] = [];
@@ -43,16 +42,7 @@ async function expectStory(story: Story): Promise<void> {
 const { VITE_STORY: story, VITE_SEEDS: seeds } = settings;
 if (story !== undefined) test('the given story passes', () => expectStory(JSON.parse(story) as Story));
 else if (seeds !== undefined)
-  test(`seeds ${seeds} pass`, { timeout: 0 }, () =>
-    expectSeeds(
-      seeds.split(',').flatMap(part => {
-        const [first = NaN, last = first] = part.split('-').map(Number);
-        if (!(first <= last))
-          throw new RangeError(`VITE_SEEDS takes seeds and ranges such as 7,20-30; got ${seeds}`);
-        return range(first, last - first + 1);
-      }),
-    ),
-  );
+  test(`seeds ${seeds} pass`, { timeout: 0 }, () => expectSeeds(parseSeeds(seeds)));
 else {
   test('people who write together at random lose no word, and see none that nobody wrote', () =>
     expectSeeds(range(firstSeed, 3)));

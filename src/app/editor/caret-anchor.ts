@@ -1,0 +1,114 @@
+/**
+ * Ties the caret to the character that its owner typed or selected last. A position is not enough: when a repair or
+ * another person deletes that character, the position lies at the end of someone else's word, and the next key would
+ * go into that person's sentence.
+ */
+import { Transaction } from '@codemirror/state';
+import type { EditorView } from '@codemirror/view';
+import type { OpId } from '../../crdt/context.ts';
+import type { TextChange } from '../../crdt/text/messages.ts';
+import { pointBefore, positionOf, previousPoint } from '../../crdt/text/points.ts';
+import { ROOT } from '../../crdt/text/runs.ts';
+import type { Text } from '../../crdt/text/text.ts';
+import { changesForPage, heldOf } from '../../space/codemirror/held-changes.ts';
+import { placeOfCharacter } from '../../space/tables/labels.ts';
+import type { PageSession } from '../session/document-session.ts';
+import { rejoinLineEnd } from './line-ends.ts';
+import { keepTyping } from './markup/typing-state.ts';
+import { drawnVersions } from './shown.ts';
+import { marksOf } from '../../workspace/text/line-marks.ts';
+
+/**
+ * For Enter at the end of a line: the line's last character, deleted ones included. Whatever others write among its
+ * tombstones meanwhile, such as over the same placeholder, then stays on that line.
+ */
+function lineEndBefore(text: Text, { from, insert }: TextChange): OpId | undefined {
+  const isEnter = insert.startsWith('\n') && marksOf(insert.trimStart()).words === '';
+  if (!isEnter || from === 0 || !/^[^\n|]\n?$/.test(text.slice(from - 1, from + 1))) return undefined;
+  const { tree } = text;
+  const next = pointBefore(tree, from);
+  if (next) return positionOf(previousPoint(tree, next)).id ?? undefined;
+  const last = tree.lastOf(ROOT);
+  return tree.idAt(last, (tree.runs.length[last] ?? 1) - 1);
+}
+
+export class CaretAnchor {
+  readonly #page: PageSession;
+  #anchor: OpId | undefined;
+  /** The positions of others' line breaks that have arrived since the last `follow`. */
+  #lineBreaks: number[] = [];
+
+  constructor(page: PageSession) {
+    this.#page = page;
+  }
+
+  /** Writes an insertion behind the tombstone that it continues, such as that of one's own competing version. False if there is none. */
+  write(transaction: Transaction): boolean {
+    if (!transaction.isUserEvent('input') || transaction.isUserEvent('input.table')) return false;
+    const page = this.#page;
+    const [change, ...more] = changesForPage(transaction);
+    if (change === undefined || more.length > 0 || change.from < change.to || change.insert.includes('|'))
+      return false;
+    const ownVersions = transaction.startState
+      .facet(drawnVersions)
+      .flatMap(({ typed }) => typed.flatMap(version => version.at(-1)?.id ?? []))
+      .filter(({ replicaId }) => replicaId === page.replicaId);
+    const candidates = [lineEndBefore(page.crdt(), change) ?? [], ownVersions, this.#anchor ?? []].flat();
+    const tombstone = candidates.find(id => {
+      const place = placeOfCharacter(page.crdt(), id);
+      return place?.isShown === false && place.at === change.from;
+    });
+    if (tombstone === undefined) return false;
+    const isApart = transaction.isUserEvent('input.paste');
+    page.transact(edit => {
+      if (isApart) edit.closeGroup();
+      edit.insertBehind(change.from, change.insert, tombstone);
+      if (isApart) edit.closeGroup();
+    }, true);
+    return true;
+  }
+
+  /** Call it once the page and the view have the transaction. */
+  note(transaction: Transaction): void {
+    const { changes, docChanged, startState, state } = transaction;
+    const { main } = state.selection;
+    this.#lineBreaks = this.#lineBreaks.map(at => changes.mapPos(at, 1));
+    if (transaction.annotation(Transaction.remote) === true)
+      changes.iterChanges((_fromA, _toA, from, _to, inserted) => {
+        if (inserted.lines > 1) this.#lineBreaks.push(from + inserted.line(1).length);
+      });
+    else if (docChanged || !main.eq(startState.selection.main)) {
+      const text = this.#page.crdt();
+      const isTyping = ['input.type', 'input.complete', 'delete.backward'].some(event =>
+        transaction.isUserEvent(event),
+      );
+      const isTied = (isTyping || !main.empty) && text.length === state.doc.length;
+      this.#anchor = (isTied ? text.relativePosition(main.to, -1).id : undefined) ?? undefined;
+    }
+  }
+
+  /** Call it after others' edits, outside an update. A word that is being composed must not move, and holds them back. */
+  follow(view: EditorView): void {
+    const page = this.#page;
+    const text = page.crdt();
+    if (heldOf(view.state) !== undefined || text.length !== view.state.doc.length) return;
+    for (const id of this.#lineBreaks.splice(0).flatMap(at => text.relativePosition(at, 1).id ?? []))
+      rejoinLineEnd(page, id);
+    const id = this.#anchor;
+    if (id === undefined || placeOfCharacter(text, id)?.isShown !== false) return;
+    const { state } = view;
+    const anchor = text.indexOf({ id, assoc: -1 });
+    if (
+      anchor === undefined ||
+      heldOf(state) ||
+      !state.selection.main.empty ||
+      anchor === state.selection.main.head
+    )
+      return;
+    view.dispatch({
+      selection: { anchor },
+      effects: keepTyping(state, anchor),
+      annotations: Transaction.remote.of(true),
+    });
+  }
+}

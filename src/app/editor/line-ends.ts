@@ -1,0 +1,74 @@
+/**
+ * Words that are typed at the end of a line stay on it when someone else presses Enter there at the same time
+ * (MERGE7 of merge/text/SPEC.md). The words and the line break are siblings in the Fugue tree, so their authors' ids
+ * order them, and neither author can write an operation that always sorts right. If the break comes first, the
+ * words' author puts them back before it. Nobody else does, so the move cannot race with further keys.
+ */
+import type { OpId } from '../../crdt/context.ts';
+import type { RunTree } from '../../crdt/text/run-tree.ts';
+import { CHAIN, LEFT, ROOT } from '../../crdt/text/runs.ts';
+import type { PageSession } from '../session/document-session.ts';
+import type { Stretch } from '../../space/codemirror/composition.ts';
+import { isRow } from './markup/layout.ts';
+import { placeOfCharacter } from '../../space/tables/labels.ts';
+
+/** How far back a line is searched. */
+const lineUnitsMax = 2000;
+
+function parentOf(tree: RunTree, run: number): number {
+  const { hang, start, parentAgent, parentCounter } = tree.runs;
+  if (hang[run] === CHAIN) return tree.agentOf(run).find((start[run] ?? 0) - 1);
+  const agent = parentAgent[run] ?? 0;
+  return agent === 0 ? ROOT : tree.agents.at(agent).find(parentCounter[run] ?? 0);
+}
+
+/** The texts that sort behind `run`, and were inserted at the same place and time as it or its author's text since `lineStart`. */
+function* laterSiblingsOf(
+  tree: RunTree,
+  run: number,
+  lineStart: number,
+): Generator<Stretch & { readonly fork: number }> {
+  const { runs, blocks } = tree;
+  const endOf = (last: number): number => blocks.startOf(last) + (runs.visible[last] ?? 0);
+  for (
+    let own = run;
+    runs.agent[own] === runs.agent[run] && blocks.startOf(own) > lineStart;
+    own = parentOf(tree, own)
+  ) {
+    const siblings = runs.children(
+      (runs.hang[own] === LEFT ? runs.left : runs.right)[parentOf(tree, own)] ?? 0,
+    );
+    if (siblings.at(-1) === own) continue;
+    const ends = siblings.slice(siblings.indexOf(own)).map(sibling => endOf(tree.lastOf(sibling)));
+    // What replaces a typo hangs to the left of its tombstone.
+    let first = own;
+    while (runs.left[first] !== 0) first = runs.children(runs.left[first] ?? 0)[0] ?? ROOT;
+    const fork = blocks.startOf(first);
+    if (fork > lineStart)
+      for (const [n, to] of ends.slice(1).entries()) yield { from: ends[n] ?? to, to, fork };
+  }
+}
+
+/** Puts back the words of this replica that the character `lineBreak` has cut from the end of their line. */
+export function rejoinLineEnd(page: PageSession, lineBreak: OpId): void {
+  const text = page.crdt();
+  const { tree } = text;
+  const place = placeOfCharacter(text, lineBreak);
+  if (place?.isShown !== true || lineBreak.replicaId === page.replicaId) return;
+  const lead =
+    text
+      .slice(Math.max(0, place.at - lineUnitsMax), place.at)
+      .split('\n')
+      .at(-1) ?? '';
+  if (isRow(lead)) return;
+  const run = tree.agents.find(lineBreak.replicaId, lineBreak.counter);
+  for (const { from, to, fork } of laterSiblingsOf(tree, run, place.at - lead.length)) {
+    const [words = ''] = text.slice(from, to + 1).split('\n', 1);
+    const endsLine = words !== '' && from + words.length <= to && !isRow(words);
+    // Behind the other person's words, only what brings its own separator.
+    const fits = fork === place.at || /^[ ,.;:]/.test(words);
+    if (!endsLine || !fits || text.relativePosition(from, 1).id?.replicaId !== page.replicaId) continue;
+    page.transact(edit => edit.relocate(from, from + words.length, place.at));
+    return;
+  }
+}

@@ -1,0 +1,88 @@
+/**
+ * Keys at a place where someone else has written since the caret was put there. The person meant the place as it
+ * was, so Enter leaves the other's words on their line, and a first letter neither overwrites nor joins them.
+ */
+import { EditorState, Prec, StateField, Transaction, type Extension } from '@codemirror/state';
+import { keymap, type Command } from '@codemirror/view';
+import { beginsLine } from './markup/layout.ts';
+import { keepTyping } from './markup/typing-state.ts';
+
+interface SharedPlace {
+  /** The text from the caret up to here has come from others. */
+  readonly arrivedTo: number;
+  /** Others have deleted all that was selected, and the person has pressed no key since. */
+  readonly isSelectionGone: boolean;
+}
+
+const isRemote = (transaction: Transaction): boolean => transaction.annotation(Transaction.remote) === true;
+
+function deletesSelection({ changes, startState }: Transaction): boolean {
+  const { main } = startState.selection;
+  let isDeleted = false;
+  changes.iterChangedRanges((from, to) => {
+    isDeleted ||= !main.empty && from <= main.from && main.to <= to;
+  });
+  return isDeleted;
+}
+
+const place = StateField.define<SharedPlace>({
+  create: ({ selection }) => ({ arrivedTo: selection.main.to, isSelectionGone: false }),
+  update(before, transaction) {
+    const { changes, docChanged, newSelection, startState } = transaction;
+    const arrivedTo = changes.mapPos(before.arrivedTo, 1);
+    if (isRemote(transaction))
+      return { arrivedTo, isSelectionGone: before.isSelectionGone || deletesSelection(transaction) };
+    if (!docChanged && newSelection.eq(startState.selection)) return before;
+    const typesOn =
+      before.arrivedTo > startState.selection.main.to &&
+      ['input.type', 'delete.backward'].some(event => transaction.isUserEvent(event));
+    return { arrivedTo: typesOn ? arrivedTo : newSelection.main.to, isSelectionGone: false };
+  },
+});
+
+/** CodeMirror would select the replacement instead, and the next key would delete it. */
+const collapseDeletedSelection = EditorState.transactionFilter.of(transaction => {
+  if (!isRemote(transaction) || !deletesSelection(transaction)) return transaction;
+  const anchor = transaction.changes.mapPos(transaction.startState.selection.main.to, 1);
+  return [transaction, { selection: { anchor }, sequential: true }];
+});
+
+const isWordUnit = (unit: string): boolean => /[\p{L}\p{N}]/u.test(unit);
+
+/** Over a placeholder, on an empty line and in an empty cell. The repair sees only first keys that were concurrent. */
+const separateFirstLetter = EditorState.transactionFilter.of(transaction => {
+  if (!transaction.isUserEvent('input.type') || transaction.isUserEvent('input.type.compose'))
+    return transaction;
+  const { startState: state, newDoc, newSelection } = transaction;
+  const { arrivedTo, isSelectionGone } = state.field(place);
+  const { head, empty } = state.selection.main;
+  const end = newSelection.main.head;
+  if (!empty || end <= head || !isWordUnit(newDoc.sliceString(head, head + 1))) return transaction;
+  const before = state.sliceDoc(Math.max(0, head - 2), head);
+  if (isSelectionGone && isWordUnit(before.slice(-1)))
+    return [transaction, { changes: { from: head, insert: ' ' }, sequential: true }];
+  const wasEmpty =
+    arrivedTo > head &&
+    (before === '| ' || beginsLine(state.doc, head)) &&
+    /^(?:$|\n| ?\|)/.test(state.sliceDoc(arrivedTo, arrivedTo + 2));
+  return wasEmpty && isWordUnit(state.sliceDoc(head, head + 1))
+    ? [transaction, { changes: { from: end, insert: ' ' }, selection: { anchor: end }, sequential: true }]
+    : transaction;
+});
+
+/** Moves a caret that was at the end of its line there again, and leaves the key to the usual bindings. */
+const pastArrivedWords: Command = view => {
+  const { state } = view;
+  const { head, empty } = state.selection.main;
+  const { to } = state.doc.lineAt(head);
+  if (empty && head < to && to <= state.field(place).arrivedTo)
+    view.dispatch({ selection: { anchor: to }, effects: keepTyping(state, to) });
+  return false;
+};
+
+export const sharedPlace: Extension = [
+  place,
+  collapseDeletedSelection,
+  separateFirstLetter,
+  Prec.high(keymap.of([{ key: 'Enter', run: pastArrivedWords, shift: pastArrivedWords }])),
+];

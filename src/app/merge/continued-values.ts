@@ -1,0 +1,119 @@
+/**
+ * A word that competes may be the beginning of a sentence. As soon as its author types on, it stops competing, and
+ * every version is back in the text (MERGE6 of text/SPEC.md). This reads only the entry and the text, so it works
+ * after any pause.
+ */
+import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import { opKey, type OpId } from '../../crdt/context.ts';
+import type { KnownText } from '../../crdt/text/deleted-text.ts';
+import type { Text } from '../../crdt/text/text.ts';
+import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
+import { placeOfCharacter } from '../../space/tables/labels.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { recordRestores } from '../tables/duplicates.ts';
+import { openConflicts, resolveConflict, type Conflict } from './conflicts.ts';
+import { pointToRivals } from './rivals.ts';
+
+const currentOf = (text: Text, id: OpId): OpId => text.extras?.restores.current(id) ?? id;
+const isShown = (text: Text, id: OpId): boolean => placeOfCharacter(text, id)?.isShown === true;
+
+/** Whether an undo or a repair wrote it, and no key. */
+const isRestored = (text: Text, { replicaId, counter }: OpId): boolean =>
+  [...(text.extras?.restores.all() ?? [])]
+    .flatMap(({ restored }) => restored)
+    .some(
+      ({ start, end, to }) =>
+        to.replicaId === replicaId && to.counter <= counter && counter < to.counter + end - start,
+    );
+
+/** Whether its author has since typed up to another letter, directly behind it. */
+function isContinued(text: Text, version: readonly KnownText[]): boolean {
+  const last = version.at(-1)?.id;
+  const from = last && text.indexOf({ id: last, assoc: -1 });
+  if (last === undefined || from === undefined) return false;
+  const length = /^[^\n|\]]*?[\p{L}\p{N}]/u.exec(text.slice(from, from + 16))?.[0].length ?? 0;
+  const ids = Array.from({ length }, (_, n) => text.relativePosition(from + n, 1).id);
+  return (
+    length > 0 &&
+    ids.every(id => id?.replicaId === last.replicaId && id.counter > last.counter && !isRestored(text, id))
+  );
+}
+
+/** The space that this replica wrote before its `copy` of a version's first character. */
+interface Separator {
+  readonly documentId: DocumentId;
+  readonly space: OpId;
+  readonly original: OpId;
+  readonly copy: OpId;
+}
+
+export class ContinuedValues {
+  readonly #session: SpaceSession;
+  /** Of concurrent copies one counts (tables/duplicates.ts). A replica whose copy does not takes its space back. */
+  readonly #separators = new Set<Separator>();
+
+  constructor(session: SpaceSession) {
+    this.#session = session;
+    const due = new Set<DocumentId>();
+    session.subscribeDocuments((documentId, changed) => {
+      if (changed?.type !== 'text' || due.has(documentId) || session.isReader) return;
+      due.add(documentId);
+      queueMicrotask(() => {
+        due.delete(documentId);
+        this.restore(documentId, session.pageOf(documentId).replicaId);
+      });
+    });
+  }
+
+  /** Ends the competition of the values that `author`, or else anyone, has continued. */
+  restore(documentId: DocumentId, author?: ReplicaId): void {
+    const page = this.#session.pageOf(documentId);
+    const text = page.crdt();
+    for (const conflict of openConflicts(this.#session, documentId)) {
+      const own = conflict.typed.filter(([first]) => author === undefined || first?.id.replicaId === author);
+      if (conflict.from < conflict.to && own.some(version => isContinued(text, version)))
+        this.#spellOut(conflict);
+    }
+    for (const separator of this.#separators) {
+      const { space, original, copy } = separator;
+      if (
+        separator.documentId !== documentId ||
+        opKey(currentOf(text, original)) === opKey(currentOf(text, copy))
+      )
+        continue;
+      this.#separators.delete(separator);
+      const place = placeOfCharacter(text, space);
+      if (place?.isShown) page.transact(edit => edit.untracked(() => edit.replace(place.at, place.at + 1)));
+    }
+  }
+
+  #spellOut({ documentId, typed, key, anchor }: Conflict): void {
+    const page = this.#session.pageOf(documentId);
+    const dropped = typed.filter(version => version.every(({ id }) => !isShown(page.crdt(), id)));
+    // An entry arrives before the deletion that it explains.
+    if (dropped.length === 0) return;
+    page.transact(edit =>
+      edit.untracked(() => {
+        for (const version of dropped) this.#writeBack(edit, documentId, version);
+        recordRestores(edit);
+      }),
+    );
+    resolveConflict(this.#session, key);
+    pointToRivals(this.#session, documentId, anchor);
+  }
+
+  #writeBack(edit: TextTransaction, documentId: DocumentId, version: readonly KnownText[]): void {
+    const { text } = edit;
+    const missing = version.filter(
+      ({ id }) => placeOfCharacter(text, currentOf(text, id))?.isShown === false,
+    );
+    const original = missing[0]?.id;
+    if (original === undefined) return;
+    const at = placeOfCharacter(text, original)?.at ?? 0;
+    const isFirst = missing[0] === version[0];
+    if (isFirst) edit.insertBefore(at, ' ', original);
+    edit.restore(missing);
+    if (isFirst)
+      this.#separators.add({ documentId, space: edit.idAt(at), original, copy: currentOf(text, original) });
+  }
+}

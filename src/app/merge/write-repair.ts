@@ -1,0 +1,86 @@
+/** Writes what text/ has found into the text and into Review, except in lines where someone is typing. */
+import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import type { TextChange } from '../../crdt/text/messages.ts';
+import type { Replica } from '../../replica/replica.ts';
+import { lineAt } from '../../space/tables/syntax.ts';
+import { keyOf } from '../../ui/values.ts';
+import { addToReview } from '../../workspace/model/review.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { recordRestores } from '../tables/duplicates.ts';
+import { storeVersions } from './conflicts.ts';
+import { pointToRivals } from './rivals.ts';
+import type { Replacement } from './text/replacements.ts';
+import { charactersOf, type Repair } from './text/weave.ts';
+
+/** From the end, so that positions hold. At one position, the deletion comes first. */
+function changesOf(repair: Repair): TextChange[] {
+  for (const [at, tick] of repair.ticks) {
+    if (repair.deleted.has(at)) continue;
+    repair.deleted.add(at);
+    repair.insert(at, tick);
+  }
+  const deletions: { from: number; to: number; insert: string }[] = [];
+  for (const at of [...repair.deleted].sort((a, b) => a - b)) {
+    const last = deletions.at(-1);
+    if (last?.to === at && !repair.inserted.has(at)) last.to++;
+    else deletions.push({ from: at, to: at + 1, insert: '' });
+  }
+  return [...deletions, ...[...repair.inserted].map(([at, insert]) => ({ from: at, to: at, insert }))].sort(
+    (a, b) => b.from - a.from,
+  );
+}
+
+/** Returns whether some of it waits. */
+export function writeRepair(
+  session: SpaceSession & { readonly replica: Replica },
+  documentId: DocumentId,
+  repair: Repair,
+  replacements: readonly Replacement[],
+  isTypedIn: (at: number) => boolean,
+): boolean {
+  const page = session.pageOf(documentId);
+  const markdown = page.text();
+  const deviceOf = (replicaId: ReplicaId) => session.replica.deviceOf(replicaId);
+  const movedLines = repair.moves.flat();
+  const waitingLines = movedLines.some(isTypedIn) ? movedLines.map(at => lineAt(markdown, at).from) : [];
+  let isWaiting = false;
+  const due = <Part>(parts: readonly Part[], positionOf: (part: Part) => number): Part[] =>
+    parts.filter(part => {
+      const at = positionOf(part);
+      const waits = isTypedIn(at) || waitingLines.includes(lineAt(markdown, at).from);
+      isWaiting ||= waits;
+      return !waits;
+    });
+
+  page.transact(edit =>
+    edit.untracked(() => {
+      for (const { from, to, insert } of due(changesOf(repair), change => change.from))
+        // A separator hangs on the text behind it, so that whoever types on before it stays before it.
+        if (/^(?: $|\n)/.test(insert) && from < edit.text.length) edit.insertBefore(from, insert);
+        else edit.replace(from, to, insert);
+      for (const { chars, place } of due(repair.carried, one => one.chars[0]?.at ?? 0)) {
+        let last = place;
+        for (const character of charactersOf(chars)) {
+          edit.restore([{ ...character, place: last }]);
+          const copy = edit.text.extras?.restores.current(character.id) ?? character.id;
+          last = { ...copy, counter: copy.counter + character.text.length - 1 };
+        }
+      }
+      recordRestores(edit);
+    }),
+  );
+  for (const replacement of due(replacements, ({ first }) => first.at))
+    storeVersions(session, documentId, replacement, deviceOf);
+  for (const { id } of due(repair.rivals, ({ at }) => at)) pointToRivals(session, documentId, id);
+  for (const { char, text } of due(repair.displaced, one => one.char.at))
+    session.catalogue.transact(catalogue =>
+      addToReview(catalogue, {
+        key: `${documentId} displaced ${keyOf(char.id)}`,
+        type: 'notice',
+        target: { documentId },
+        text: `wrote “${text}” while someone else changed that place too.`,
+        author: deviceOf(char.id.replicaId),
+      }),
+    );
+  return isWaiting;
+}

@@ -1,0 +1,26 @@
+/** People who type at the same time, on editors in one page. docs/testing.md describes the settings. */
+import { expect, test } from 'vitest';
+import { openInPage } from './in-page.ts';
+import { runScenario } from './run-scenario.ts';
+import { parseSeeds, range } from './seeds.ts';
+
+async function expectSeeds(seeds: readonly number[]): Promise<void> {
+  const reports: string[] = [];
+  for (const seed of seeds) {
+    const report = await runScenario(openInPage, seed);
+    if (report !== undefined) reports.push(report);
+  }
+  expect(reports.length, `${reports.join('\n\n')}\n\nFailed seeds`).toBe(0);
+}
+
+const { VITE_SEEDS: seeds } = import.meta.env as Readonly<Record<string, string | undefined>>;
+if (seeds !== undefined) test(`seeds ${seeds} pass`, { timeout: 0 }, () => expectSeeds(parseSeeds(seeds)));
+else {
+  test('[MERGE1] what people type at the same time stays whole', () => expectSeeds([1]));
+  test('the same holds for 20 more seeds, and lists keep their shape', { tags: 'rest' }, () =>
+    expectSeeds(range(2, 20)),
+  );
+  test.for(range(0, 5))('the same holds for hundred number %i of 500 seeds', { tags: 'slow' }, hundred =>
+    expectSeeds(range(1001 + 100 * hundred, 100)),
+  );
+}

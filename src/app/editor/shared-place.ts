@@ -10,8 +10,8 @@ import { keepTyping } from './markup/typing-state.ts';
 interface SharedPlace {
   /** The text from the caret up to here has come from others. */
   readonly arrivedTo: number;
-  /** Others have deleted all that was selected, and the person has pressed no key since. */
-  readonly isSelectionGone: boolean;
+  /** Where the selection began, if others have deleted all of it and the person has pressed no key since. */
+  readonly deletedFrom?: number | undefined;
 }
 
 const isRemote = (transaction: Transaction): boolean => transaction.annotation(Transaction.remote) === true;
@@ -26,17 +26,19 @@ function deletesSelection({ changes, startState }: Transaction): boolean {
 }
 
 const place = StateField.define<SharedPlace>({
-  create: ({ selection }) => ({ arrivedTo: selection.main.to, isSelectionGone: false }),
+  create: ({ selection }) => ({ arrivedTo: selection.main.to }),
   update(before, transaction) {
     const { changes, docChanged, newSelection, startState } = transaction;
     const arrivedTo = changes.mapPos(before.arrivedTo, 1);
-    if (isRemote(transaction))
-      return { arrivedTo, isSelectionGone: before.isSelectionGone || deletesSelection(transaction) };
+    if (isRemote(transaction)) {
+      const from = deletesSelection(transaction) ? startState.selection.main.from : before.deletedFrom;
+      return { arrivedTo, deletedFrom: from === undefined ? undefined : changes.mapPos(from, -1) };
+    }
     if (!docChanged && newSelection.eq(startState.selection)) return before;
     const typesOn =
       before.arrivedTo > startState.selection.main.to &&
       ['input.type', 'delete.backward'].some(event => transaction.isUserEvent(event));
-    return { arrivedTo: typesOn ? arrivedTo : newSelection.main.to, isSelectionGone: false };
+    return { arrivedTo: typesOn ? arrivedTo : newSelection.main.to };
   },
 });
 
@@ -54,12 +56,12 @@ const separateFirstLetter = EditorState.transactionFilter.of(transaction => {
   if (!transaction.isUserEvent('input.type') || transaction.isUserEvent('input.type.compose'))
     return transaction;
   const { startState: state, newDoc, newSelection } = transaction;
-  const { arrivedTo, isSelectionGone } = state.field(place);
+  const { arrivedTo, deletedFrom = Infinity } = state.field(place);
   const { head, empty } = state.selection.main;
   const end = newSelection.main.head;
   if (!empty || end <= head || !isWordUnit(newDoc.sliceString(head, head + 1))) return transaction;
   const before = state.sliceDoc(Math.max(0, head - 2), head);
-  if (isSelectionGone && isWordUnit(before.slice(-1)))
+  if (deletedFrom < head && !beginsLine(state.doc, head))
     return [transaction, { changes: { from: head, insert: ' ' }, sequential: true }];
   const wasEmpty =
     arrivedTo > head &&

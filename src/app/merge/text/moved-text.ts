@@ -142,8 +142,11 @@ export function followMoves(
     const edits = editsOf(passage).filter(edit => areConcurrent(edit, cut));
     const latest = edits.filter(edit => !edits.some(other => other !== edit && after(other)(edit)));
     return latest.flatMap(edit => {
-      const isTypedOn = (char: Char): boolean =>
-        char.isShown && char.insertedBy?.replicaId === edit.replicaId;
+      // What the author began before hearing of the move counts up to its end.
+      const typed = split(passage, char => old.includes(char) || char.text === '\n')
+        .map(part => part.chars.filter(char => char.isShown && char.id.replicaId === edit.replicaId))
+        .filter(([first]) => areConcurrent(first?.insertedBy, cut));
+      const isTypedOn = (char: Char): boolean => typed.some(run => run.includes(char));
       const view = passage.filter(char => isIn(after(edit), char) || isTypedOn(char));
       // New lines above or below it stay where they were written.
       const lines = split(view, ({ text }) => text === '\n').filter(line =>

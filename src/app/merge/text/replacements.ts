@@ -219,7 +219,10 @@ export function replacementsIn(
     const corrected = views
       .flatMap(wordsIn)
       .filter(one => one.some(isNew) && one.some(char => old.includes(char)));
-    if (texts.every(isShortValue) && (areRivals || isGarbled(letters, base, sides)))
+    // What someone wrote apart from another's unfinished word is not one value with it.
+    const isMixed = (own: Char[]): boolean =>
+      own.some(isBlank) && new Set(own.map(({ id }) => id.replicaId)).size > 1;
+    if (texts.every(isShortValue) && !typed.some(isMixed) && (areRivals || isGarbled(letters, base, sides)))
       return replacementOf(token, letters, base, sides).map(one =>
         corrected.length > 0 ? one : { ...one, typed },
       );

@@ -338,6 +338,12 @@ const stories: readonly Story[] = [
     ],
     /^\n?1\. c\n\d\. b$/,
   ],
+  [
+    '[MERGE8] what is written at the old place later stays there',
+    'Fee 120\nCook',
+    [[0, 'Fee‸', '{Alt-ArrowDown}'], [1, '‸120‸', '35'], 'meet', [1, '‸Cook', 'We all '], [0, 'Cook‸', 's']],
+    /^We all Cooks\nFee 120$/,
+  ],
 ];
 
 for (const [n, [name, text, turns, result]] of stories.entries())

@@ -182,5 +182,5 @@ export const story: Story = {
     },
     { words: 'the verdict holds', isSo: ({ verdicts }) => verdicts.every(({ holds }) => holds) },
   ],
-  hash: 'd0d94a98ce5aa6ba',
+  hash: 'd709d0194d2e4fcd',
 };

@@ -157,7 +157,7 @@ export const story: Story = {
         (recording.verdicts.at(-1)?.atMs ?? 0) > liesMs,
     },
   ],
-  hash: 'd333633db736e289',
+  hash: 'c619bd39cea12a31',
 };
 
 const confirmedOn = ({ bookings }: Recording, day: string): readonly number[] => [

@@ -162,5 +162,5 @@ export const story: Story = {
       isSo: isEver({ device: ana, kind: 'follows', fromMs: 12_000 }),
     },
   ],
-  hash: '1c364a8eb6d2ab75',
+  hash: 'cdb1fc2ad8ecd2db',
 };

@@ -172,5 +172,5 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
-  hash: '7ce1e8abeef7bc99',
+  hash: '519a5caf26c8ce10',
 };

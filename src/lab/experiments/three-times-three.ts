@@ -175,7 +175,7 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
-  hash: 'bf332172af6af01b',
+  hash: '6ebd2b63cfe2c0b4',
 };
 
 function hasNoOwnerBefore(ms: number): (recording: Recording) => boolean {

@@ -12,7 +12,7 @@ const knows = (writer: Writer, known: number) =>
   expect.poll(async () => (await writer.status()).copies).toMatchObject({ holding: known, known });
 
 for (const isLinked of [false, true])
-  test(`[LOCK19] a tab that slept through its device’s lock ${isLinked ? 'sends nothing on its old link' : 'makes no link under the old key'}`, async ({
+  test(`[LOCK19] a tab that slept through its device’s lock ${isLinked ? 'sends nothing on its old link' : 'makes no link under the old key'} @rest`, async ({
     browser,
     server,
   }) => {
@@ -41,7 +41,7 @@ for (const isLinked of [false, true])
     expect(sleeper.errors).toEqual([]);
   });
 
-test('[LOCK10] a lock interrupts nobody: the draft, the caret, the scroll position and undo stay', async ({
+test('[LOCK10] a lock interrupts nobody: the draft, the caret, the scroll position and undo stay @slow', async ({
   browser,
   server,
 }) => {
@@ -78,7 +78,7 @@ test('[LOCK10] a lock interrupts nobody: the draft, the caret, the scroll positi
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
 
-test('a writer who becomes a reader sees and exports the words that only they have', async ({
+test('a writer who becomes a reader sees and exports the words that only they have @slow', async ({
   browser,
   server,
 }) => {
@@ -118,7 +118,7 @@ test('a writer who becomes a reader sees and exports the words that only they ha
   expect(await ana.text()).toBe('Club notes. ');
 });
 
-test('[LOCK20] the founder is told of an offer, stops confirming once it is accepted, and decides', async ({
+test('[LOCK20] the founder is told of an offer, stops confirming once it is accepted, and decides @slow', async ({
   browser,
   server,
 }) => {

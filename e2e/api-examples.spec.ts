@@ -52,7 +52,7 @@ test.afterAll(() => {
   delete process.env.NODE_ENV;
 });
 
-test('every entry point has an example, and all compile', async () => {
+test('every entry point has an example, and all compile @rest', async () => {
   const code = examples.map(one => one.code).join();
   expect(
     Object.keys(manifest.exports)
@@ -68,7 +68,7 @@ test('every entry point has an example, and all compile', async () => {
   }
 });
 
-test('the examples for Node print what they say, and end', async () => {
+test('the examples for Node print what they say, and end @rest', async () => {
   for (const { name, code, output } of examples.filter(one => !one.needsBrowser)) {
     write(`${name}.js`, (await transformWithOxc(code, `${name}.ts`)).code);
     const options = { cwd: project.root, env: { ...process.env, FORCE_COLOR: '0' } };
@@ -77,7 +77,7 @@ test('the examples for Node print what they say, and end', async () => {
   }
 });
 
-test('the examples for browsers print what they say', async ({ browser }) => {
+test('the examples for browsers print what they say @rest', async ({ browser }) => {
   const pages = examples.filter(one => one.needsBrowser);
   for (const { name } of pages) write(`${name}.html`, `<script type="module" src="./${name}.ts"></script>`);
   const input = pages.map(({ name }) => join(project.root, `${name}.html`));

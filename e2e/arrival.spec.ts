@@ -98,7 +98,7 @@ test('an address that is no invitation says what it is and makes no space; who h
   await expect(editorOf(page)).toBeFocused();
 });
 
-test('a browser without the keys of a device is told so, with those that have them, and keeps no space', async ({
+test('a browser without the keys of a device is told so, with those that have them, and keeps no space @rest', async ({
   browser,
   server,
 }) => {

@@ -45,7 +45,7 @@ async function protectedContext(browser: Browser): Promise<BrowserContext> {
 const asksBeforeClosing = ({ page }: Writer): Promise<boolean> =>
   page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
 
-test('a file outlives its sender: a third device gets it from the second, beside a tab of the first release', async ({
+test('a file outlives its sender: a third device gets it from the second, beside a tab of the first release @slow', async ({
   browser,
   startServer,
 }) => {
@@ -89,7 +89,7 @@ test('a file outlives its sender: a third device gets it from the second, beside
   }
 });
 
-test('a transfer shows its progress, can be cancelled, and resumes after its tab is killed', async ({
+test('a transfer shows its progress, can be cancelled, and resumes after its tab is killed @slow', async ({
   browser,
   server,
 }) => {
@@ -128,7 +128,7 @@ test('a transfer shows its progress, can be cancelled, and resumes after its tab
   expect(errorsOf(ana, again)).toEqual([]);
 });
 
-test('a file crosses a relayed link @core', async ({ browser, server }) => {
+test('a file crosses a relayed link @rest', async ({ browser, server }) => {
   const ana = await open(browser, server.url, 'Ana');
   const bo = await Writer.open(await withoutWebRtc(browser, 'forbidden'), await ana.shareLink(), 'Bo');
   const map = sample('Map.pdf', 0.6 * MB);
@@ -138,7 +138,7 @@ test('a file crosses a relayed link @core', async ({ browser, server }) => {
   await expect(boxOf(ana, map.name)).toContainText('Safe: on this device and Bo');
 });
 
-test('freeing space needs two confirmed copies, also from a second tab, and a damaged piece is fetched again', async ({
+test('freeing space needs two confirmed copies, also from a second tab, and a damaged piece is fetched again @slow', async ({
   browser,
   server,
 }) => {
@@ -248,7 +248,7 @@ test('files are dropped and pasted; sound plays in place, HTML and SVG only down
   expect(errorsOf(ana)).toEqual([]);
 });
 
-test('a card takes a file, and a reader fetches it but never counts; removing a device warns of its files', async ({
+test('a card takes a file, and a reader fetches it but never counts; removing a device warns of its files @slow', async ({
   browser,
   server,
 }) => {
@@ -289,7 +289,7 @@ test('a card takes a file, and a reader fetches it but never counts; removing a 
   expect(errorsOf(ana, reader)).toEqual([]);
 });
 
-test('Import attaches what it cannot read, Export includes it, and a backup holds only the list', async ({
+test('Import attaches what it cannot read, Export includes it, and a backup holds only the list @slow', async ({
   browser,
   server,
 }) => {

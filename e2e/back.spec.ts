@@ -2,7 +2,7 @@
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-test('Back closes each kind of overlay, and no press is wasted on one that was closed otherwise', async ({
+test('Back closes each kind of overlay, and no press is wasted on one that was closed otherwise @rest', async ({
   browser,
   server,
 }) => {

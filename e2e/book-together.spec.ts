@@ -15,7 +15,7 @@ const submit = ({ page }: Booker) => page.getByRole('button', { name: 'Book toge
 const lineOf = ({ page }: Booker, at: number) => page.locator('ws-bookings .bookable').nth(at);
 const wordsOf = (one: Booker, at: number) => lineOf(one, at).locator('.wish .words');
 
-test('two who want the same two slots in opposite order never get one each, at once or across a partition', async ({
+test('two who want the same two slots in opposite order never get one each, at once or across a partition @slow', async ({
   browser,
   server,
 }) => {
@@ -59,7 +59,7 @@ test('two who want the same two slots in opposite order never get one each, at o
   expect(errorsOf(all)).toEqual([]);
 });
 
-test('a joint booking made offline goes on in the next tab, and frees its first slot if the second is taken', async ({
+test('a joint booking made offline goes on in the next tab, and frees its first slot if the second is taken @rest', async ({
   browser,
   server,
 }) => {

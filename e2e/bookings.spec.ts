@@ -4,7 +4,7 @@ import { soonStable } from './group-tuning.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-test('five devices, three of which decide, are split: the same slot booked on both sides is confirmed once, where two of the three are; the others keep a wish @core', async ({
+test('five devices, three of which decide, are split: the same slot booked on both sides is confirmed once, where two of the three are; the others keep a wish', async ({
   browser,
   server,
 }) => {
@@ -36,7 +36,7 @@ test('five devices, three of which decide, are split: the same slot booked on bo
   expect(errorsOf(all)).toEqual([]);
 });
 
-test('the leader is killed in the middle of a booking: one owner, and asking again changes nothing', async ({
+test('the leader is killed in the middle of a booking: one owner, and asking again changes nothing @slow', async ({
   browser,
   server,
 }) => {
@@ -141,7 +141,7 @@ test(
   },
 );
 
-test('what is held is nobody else’s until it is confirmed, let go, or its time is over', async ({
+test('what is held is nobody else’s until it is confirmed, let go, or its time is over @slow', async ({
   browser,
   server,
 }) => {
@@ -178,7 +178,7 @@ test('what is held is nobody else’s until it is confirmed, let go, or its time
   expect(errorsOf([ana])).toEqual([]);
 });
 
-test('seats and tickets, by keyboard, on a phone as well', async ({ browser, server }) => {
+test('seats and tickets, by keyboard, on a phone as well @slow', async ({ browser, server }) => {
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
   const ana = new Booker(
     await Writer.open(await soonStable(await browser.newContext()), server.url, 'Ana'),
@@ -219,7 +219,7 @@ async function linkOf({ page }: Booker): Promise<string> {
   return page.evaluate(() => globalThis.peerloom?.session.shareLink() ?? '');
 }
 
-test('a ticket that a device has in hand is certain at once while nobody else is there; the next one waits', async ({
+test('a ticket that a device has in hand is certain at once while nobody else is there; the next one waits @rest', async ({
   browser,
   server,
 }) => {
@@ -254,7 +254,7 @@ test('a guest on a phone comes to the sheet, not to an empty page, and books und
   await expect(ana.bookable('Monday').locator('.owner')).toHaveText(/Bo$/);
 });
 
-test('[BOOK4] the last place waits for the device that holds it, until the organiser releases it', async ({
+test('[BOOK4] the last place waits for the device that holds it, until the organiser releases it @rest', async ({
   browser,
   server,
 }) => {

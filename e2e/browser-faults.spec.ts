@@ -22,7 +22,7 @@ async function disconnect(page: Page, forGood: boolean): Promise<void> {
 }
 
 for (const forGood of [false, true])
-  test(`[STORE17] nothing typed is lost when the browser closes the database ${forGood ? 'until a reload' : 'once'}`, async ({
+  test(`[STORE17] nothing typed is lost when the browser closes the database ${forGood ? 'until a reload' : 'once'} @rest`, async ({
     browser,
     server,
   }) => {
@@ -47,7 +47,7 @@ for (const forGood of [false, true])
     await ana.shows('Before. After. On. Bo.');
   });
 
-test('[STORE17] a name chosen while the database is unreachable survives reloads', async ({
+test('[STORE17] a name chosen while the database is unreachable survives reloads @rest', async ({
   context,
   server,
 }) => {
@@ -67,7 +67,10 @@ test('[STORE17] a name chosen while the database is unreachable survives reloads
   }
 });
 
-test('a chunk whose URL keeps failing to import is loaded under another', async ({ context, server }) => {
+test('a chunk whose URL keeps failing to import is loaded under another @rest', async ({
+  context,
+  server,
+}) => {
   await context.route(/\/agreement-[^?]*$/, route =>
     route.request().resourceType() === 'script' ? route.abort() : route.continue(),
   );
@@ -79,7 +82,7 @@ test('a chunk whose URL keeps failing to import is loaded under another', async 
     .toBe('leader');
 });
 
-test('if no URL helps, a reload is offered and keeps the text', async ({ context, server }) => {
+test('if no URL helps, a reload is offered and keeps the text @rest', async ({ context, server }) => {
   await context.route(/\/agreement-/, route =>
     route.request().resourceType() === 'script' ? route.abort() : route.continue(),
   );
@@ -93,7 +96,7 @@ test('if no URL helps, a reload is offered and keeps the text', async ({ context
   await ana.shows('Typed meanwhile.');
 });
 
-test('[NET92] during an outage the server is polled over HTTP, and dialled once it answers', async ({
+test('[NET92] during an outage the server is polled over HTTP, and dialled once it answers @slow', async ({
   context,
   server,
 }) => {
@@ -114,7 +117,10 @@ test('[NET92] during an outage the server is polled over HTTP, and dialled once 
 test.describe(() => {
   test.use({ serviceWorkers: 'allow' });
 
-  test('a first visit caches what a page needs, and the rest when idle', async ({ context, server }) => {
+  test('a first visit caches what a page needs, and the rest when idle @slow', async ({
+    context,
+    server,
+  }) => {
     const list = await (await fetch(`${server.url}/sw.js`)).text();
     const [all, later] = [list.match(/url:"/g)!.length, list.match(/later:true/g)!.length];
     expect(later).toBeGreaterThan(all / 2);

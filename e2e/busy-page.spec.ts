@@ -3,7 +3,7 @@ import type { SpaceSession } from '../src/app/session/space-session.ts';
 import { expect, test } from './test.ts';
 import { Writer, allEqual } from './writer.ts';
 
-test('[SYNC132] each letter is stored and sent while the page hears no answer', async ({
+test('[SYNC132] each letter is stored and sent while the page hears no answer @rest', async ({
   browser,
   server,
 }) => {

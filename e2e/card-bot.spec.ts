@@ -34,13 +34,13 @@ test.afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5
 const node = async (...args: string[]) =>
   (await promisify(execFile)(process.execPath, args, { cwd, timeout: 120_000 })).stdout;
 
-test('both examples compile against the declarations of the package', async () => {
+test('both examples compile against the declarations of the package @rest', async () => {
   const types = ['--types', 'node', '--typeRoots', join(ROOT, 'node_modules', '@types')];
   const options = ['--strict', '--noEmit', '--module', 'nodenext', ...types];
   expect(await node(binOf('typescript-7', 'tsc'), ...options, 'card-bot.ts', 'export-space.ts')).toBe('');
 });
 
-test('the bot and a person change one board at the same time, and a script exports it', async ({
+test('the bot and a person change one board at the same time, and a script exports it @slow', async ({
   context,
   server,
 }) => {
@@ -97,7 +97,7 @@ test('the bot and a person change one board at the same time, and a script expor
   expect(ana.errors).toEqual([]);
 });
 
-test('what a program creates shows in the app, and the app decides its bookings', async ({
+test('what a program creates shows in the app, and the app decides its bookings @rest', async ({
   context,
   server,
 }) => {

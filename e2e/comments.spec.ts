@@ -5,7 +5,7 @@
 import { expect, test } from './test.ts';
 import { Writer, allEqual } from './writer.ts';
 
-test('comments stand on their words through edits of both sides, offline, and an undo', async ({
+test('comments stand on their words through edits of both sides, offline, and an undo @rest', async ({
   browser,
   server,
 }) => {

@@ -136,7 +136,7 @@ const look = (page: Page) =>
 for (const point of points)
   test(
     `killed at ${point}: what was kept is there, and no half batch`,
-    { tag: point === 'idb.committing' ? [] : '@slow' },
+    { tag: point === 'idb.committing' ? '@rest' : '@slow' },
     async ({ server }) => {
       test.setTimeout(60_000 + kills * 40_000);
       const profile = mkdtempSync(join(tmpdir(), 'peerloom-killed-'));

@@ -77,7 +77,7 @@ async function submit(page: Page, field: string, text: string): Promise<void> {
 let reader: Reader;
 test.afterEach(() => reader.close());
 
-test('the guide for developers gives what it says at each step', async ({ browser }) => {
+test('the guide for developers gives what it says at each step @slow', async ({ browser }) => {
   const ports: Record<string, number> = { 5173: await freePort(), 8090: await freePort() };
   const guide = readFileSync(join(ROOT, 'docs/guides/developers.md'), 'utf8').replace(/5173|8090/g, port =>
     String(ports[port]),

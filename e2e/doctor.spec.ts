@@ -2,7 +2,7 @@
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-test('each step is said to work or not as it does, with what helps', async ({ browser, server }) => {
+test('each step is said to work or not as it does, with what helps @rest', async ({ browser, server }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('Together.');
   const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');

@@ -43,7 +43,7 @@ async function addCards(page: Page, to: string, ...titles: readonly string[]): P
   }
 }
 
-test('pages are made, named by their first line, renamed, ordered, deleted and restored; a reload comes back to the one that was open', async ({
+test('pages are made, named by their first line, renamed, ordered, deleted and restored; a reload comes back to the one that was open @rest', async ({
   browser,
   server,
 }) => {
@@ -114,7 +114,7 @@ test(
   },
 );
 
-test('one card moved by two people at once, by hand and by keys, is in one place and once', async ({
+test('one card moved by two people at once, by hand and by keys, is in one place and once @slow', async ({
   browser,
   server,
 }) => {
@@ -160,7 +160,7 @@ test('one card moved by two people at once, by hand and by keys, is in one place
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
 
-test('votes given apart are all counted, a changed mind once; what is counted on both sides adds up', async ({
+test('votes given apart are all counted, a changed mind once; what is counted on both sides adds up @slow', async ({
   browser,
   server,
 }) => {

@@ -2,7 +2,7 @@
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-test('what was written before a reload can still be undone, around what others wrote', async ({
+test('what was written before a reload can still be undone, around what others wrote @slow', async ({
   browser,
   server,
 }) => {
@@ -46,7 +46,10 @@ test('no caret stays on the page of somebody who is offline @slow', async ({ bro
   await expect(caret).toHaveCount(1);
 });
 
-test('a page is duplicated, linked to, and says which page links to it', async ({ context, server }) => {
+test('a page is duplicated, linked to, and says which page links to it @rest', async ({
+  context,
+  server,
+}) => {
   const ana = await Writer.open(context, server.url, 'Ana');
   const { page, editor } = ana;
   const rail = page.getByRole('navigation', { name: 'Documents' });

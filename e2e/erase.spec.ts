@@ -65,7 +65,7 @@ async function erase(admin: Writer): Promise<void> {
 }
 
 for (const [screen, width, tag] of [
-  ['a laptop', 1280, ['@core']],
+  ['a laptop', 1280, ['@rest']],
   ['a phone', 390, ['@slow']],
 ] as const)
   test(
@@ -102,7 +102,7 @@ for (const [screen, width, tag] of [
     },
   );
 
-test('a comment and a picture stay, without the password that stood beside them', async ({
+test('a comment and a picture stay, without the password that stood beside them @rest', async ({
   browser,
   server,
 }) => {
@@ -226,7 +226,7 @@ for (const change of ['an erasure', 'a lock by another admin'])
     },
   );
 
-test('[ERASE20] [ERASE21] what was quoted, cached or attached leaves every screen, browser, folder and mailbox', async ({
+test('[ERASE20] [ERASE21] what was quoted, cached or attached leaves every screen, browser, folder and mailbox @slow', async ({
   browser,
   startServer,
 }, { outputDir }) => {
@@ -311,7 +311,7 @@ test('[ERASE20] [ERASE21] what was quoted, cached or attached leaves every scree
   }
 });
 
-test('[ERASE22] erasing lists the files that no document links, and takes only the ticked ones', async ({
+test('[ERASE22] erasing lists the files that no document links, and takes only the ticked ones @slow', async ({
   browser,
   server,
 }, { outputDir }) => {

@@ -18,7 +18,7 @@ const ways = [
 for (const { colorScheme, width } of ways) {
   test(
     `every screen, ${colorScheme}, ${String(width)} px`,
-    { tag: colorScheme === 'light' && width === 1280 ? '@core' : '@slow' },
+    { tag: colorScheme === 'light' && width === 1280 ? '@rest' : '@slow' },
     async ({ browser, server }) => {
       const viewport = { width, height: 800 };
       const isPhone = width < 700;

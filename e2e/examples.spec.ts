@@ -18,7 +18,7 @@ async function two(browser: Browser, example: string): Promise<[Page, Page]> {
   return [ana, await library.openPage(await browser.newContext(), ana.url())];
 }
 
-test('of two who claim the same item at once, one gets it, and both see who', async ({ browser }) => {
+test('of two who claim the same item at once, one gets it, and both see who @rest', async ({ browser }) => {
   const [ana, bo] = await two(browser, 'claim');
   await ana.getByLabel('Your name').fill('Ana');
   await bo.getByLabel('Your name').fill('Bo');
@@ -49,7 +49,7 @@ test('of two who claim the same item at once, one gets it, and both see who', as
   await expect(ana.getByRole('listitem').last()).toHaveText('Bo brings the cake.');
 });
 
-test('a to-do list, an editor and a drawing: what one does, the other sees @core', async ({ browser }) => {
+test('a to-do list, an editor and a drawing: what one does, the other sees @rest', async ({ browser }) => {
   const play = {
     'to-do': async ([ana, bo]: [Page, Page]) => {
       await ana.getByLabel('What is to be done').fill('Buy milk');
@@ -95,7 +95,7 @@ test('a to-do list, an editor and a drawing: what one does, the other sees @core
   await Promise.all(Object.entries(play).map(async ([name, run]) => run(await two(browser, name))));
 });
 
-test('the library and the app write one page, from a link of either', async ({ browser }) => {
+test('the library and the app write one page, from a link of either @slow', async ({ browser }) => {
   const inLibrary = async (link?: string): Promise<Page> =>
     library.openSpace(await browser.newContext(), link === undefined ? {} : { link });
   const text = (page: Page) => page.evaluate(() => globalThis.space?.page.toString());
@@ -125,7 +125,7 @@ test('the library and the app write one page, from a link of either', async ({ b
   expect(ana.errors).toEqual([]);
 });
 
-test('a tab of 5d9ce444 ignores messages and presence states, and waits out the network switch', async ({
+test('a tab of 5d9ce444 ignores messages and presence states, and waits out the network switch @slow', async ({
   browser,
 }) => {
   const distDir = releasedPath('5d9ce444', 'app');

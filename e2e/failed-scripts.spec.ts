@@ -19,7 +19,7 @@ async function outage(context: BrowserContext, name: string, failures = 2) {
   };
 }
 
-test('what was typed without the Worker is saved and sent once it loads', async ({
+test('what was typed without the Worker is saved and sent once it loads @rest', async ({
   browser,
   context,
   server,
@@ -42,7 +42,7 @@ test('what was typed without the Worker is saved and sent once it loads', async 
   await ana.shows('Typed meanwhile.');
 });
 
-test('a Worker that cannot open the database, or throws later, is replaced', async ({
+test('a Worker that cannot open the database, or throws later, is replaced @rest', async ({
   browser,
   context,
   server,
@@ -78,7 +78,7 @@ test('a Worker that cannot open the database, or throws later, is replaced', asy
   await ana.shows('One. Two and three.');
 });
 
-test('a tab meets the others once the code for links loads', async ({ browser, context, server }) => {
+test('a tab meets the others once the code for links loads @rest', async ({ browser, context, server }) => {
   const end = await outage(context, 'links');
   const ana = await Writer.open(context, server.url, 'Ana');
   await ana.type('Hello.');
@@ -88,7 +88,7 @@ test('a tab meets the others once the code for links loads', async ({ browser, c
   await bo.shows('Hello.');
 });
 
-test('a waiting guest gets the whole waiting screen once its parts load', async ({
+test('a waiting guest gets the whole waiting screen once its parts load @rest', async ({
   browser,
   context,
   server,
@@ -104,7 +104,7 @@ test('a waiting guest gets the whole waiting screen once its parts load', async 
   await expect(bo.page.getByText('Fetch from a vault…')).toBeVisible();
 });
 
-test('a tab gets its mailbox once that code loads', async ({ context, server }) => {
+test('a tab gets its mailbox once that code loads @rest', async ({ context, server }) => {
   const end = await outage(context, 'local-mailbox');
   const ana = await Writer.open(context, server.url);
   await end();
@@ -113,7 +113,10 @@ test('a tab gets its mailbox once that code loads', async ({ context, server }) 
     .toBe(true);
 });
 
-test('a search whose Worker did not load says so, and the next one finds', async ({ context, server }) => {
+test('a search whose Worker did not load says so, and the next one finds @rest', async ({
+  context,
+  server,
+}) => {
   const end = await outage(context, 'search.worker', 1);
   const ana = await Writer.open(context, server.url, 'Ana');
   await ana.type('The ferry leaves at nine.');
@@ -125,7 +128,7 @@ test('a search whose Worker did not load says so, and the next one finds', async
   await expect(search.getByRole('link').first()).toContainText('ferry');
 });
 
-test('the Lab loads a chunk under another URL, or else asks for a reload', async ({ page, server }) => {
+test('the Lab loads a chunk under another URL, or else asks for a reload @rest', async ({ page, server }) => {
   await page.route(/\/lab-story-[^?]*$|\/lab-teach-/, route =>
     route.request().resourceType() === 'script' ? route.abort() : route.continue(),
   );
@@ -135,7 +138,7 @@ test('the Lab loads a chunk under another URL, or else asks for a reload', async
   await expect(page.getByText('Reload the page to try again.')).toBeVisible();
 });
 
-test('Find needs no request when its key is pressed, so the word is not typed into the page', async ({
+test('Find needs no request when its key is pressed, so the word is not typed into the page @rest', async ({
   context,
   server,
 }) => {

@@ -190,7 +190,7 @@ test(
   },
 );
 
-test('a dead signaling server is said and retried, and people already connected go on', async ({
+test('a dead signaling server is said and retried, and people already connected go on @slow', async ({
   browser,
   server,
 }) => {

@@ -39,7 +39,7 @@ async function exported(page: Page, what: string, as: string): Promise<Download>
   return download;
 }
 
-test('a document and a space are exported as Markdown, HTML and JSON, and a Markdown file comes in as it left @core', async ({
+test('a document and a space are exported as Markdown, HTML and JSON, and a Markdown file comes in as it left @rest', async ({
   browser,
   server,
 }) => {
@@ -96,7 +96,7 @@ test('a document and a space are exported as Markdown, HTML and JSON, and a Mark
   expect(ana.errors).toEqual([]);
 });
 
-test('votes leave as a spreadsheet for people and as CSV for programs', async ({ browser, server }) => {
+test('votes leave as a spreadsheet for people and as CSV for programs @rest', async ({ browser, server }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   const { page } = ana;
   await command(page, 'new poll');
@@ -117,7 +117,7 @@ test('votes leave as a spreadsheet for people and as CSV for programs', async ({
   expect(ana.errors).toEqual([]);
 });
 
-test('what is printed is the whole document and nothing of the app', async ({ browser, server }) => {
+test('what is printed is the whole document and nothing of the app @rest', async ({ browser, server }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   const { page } = ana;
   await page.evaluate(() => {
@@ -147,7 +147,7 @@ test('what is printed is the whole document and nothing of the app', async ({ br
   expect(ana.errors).toEqual([]);
 });
 
-test('the policy of the page is in the build as well as in its headers', async ({ page, server }) => {
+test('the policy of the page is in the build as well as in its headers @rest', async ({ page, server }) => {
   await page.goto(server.url);
   const inPage = await page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute('content');
   const inHeader = (await page.request.get(server.url)).headers()['content-security-policy'] ?? '';

@@ -65,7 +65,10 @@ test(
   },
 );
 
-test('a page that Firefox has begun is kept there, and Chromium joins it', async ({ browser, server }) => {
+test('a page that Firefox has begun is kept there, and Chromium joins it @slow', async ({
+  browser,
+  server,
+}) => {
   if (firefox === undefined) throw new Error('no Firefox');
   const bo = await PuppetWriter.open(firefox, server.url);
   await bo.append('Begun in Firefox.');

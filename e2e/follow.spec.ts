@@ -5,7 +5,7 @@
 import { expect, test } from './test.ts';
 import { Writer, allEqual } from './writer.ts';
 
-test('one follows a caret through a long page and into another, and typing ends it', async ({
+test('one follows a caret through a long page and into another, and typing ends it @rest', async ({
   browser,
   server,
 }) => {

@@ -35,7 +35,7 @@ function write(name: string, text: string): void {
 for (const bundler of ['turbopack', 'webpack'])
   test(
     `Next.js builds with ${bundler}, and opens a space in a client component and in a route`,
-    { tag: bundler === 'webpack' ? '@slow' : [] },
+    { tag: '@slow' },
     async ({ page }) => {
       needs('frameworks');
       // Copied, since Turbopack follows no link out of the project.
@@ -99,7 +99,7 @@ for (const bundler of ['turbopack', 'webpack'])
     },
   );
 
-test('a space and all that it hands out work in a ref of Vue', async () => {
+test('a space and all that it hands out work in a ref of Vue @slow', async () => {
   needs('frameworks');
   write(
     'main.js',
@@ -130,7 +130,10 @@ test('a space and all that it hands out work in a ref of Vue', async () => {
 
 const othersOf = (page: Page) => page.evaluate('space.presence.others().length');
 
-test('hot reloads leave no ghost, and a page can still open a space twice', async ({ page, startServer }) => {
+test('hot reloads leave no ghost, and a page can still open a space twice @slow', async ({
+  page,
+  startServer,
+}) => {
   const port = await freePort();
   const origin = `http://localhost:${String(port)}`;
   const signaling = `ws://localhost:${String((await startServer(['--origin', origin])).port)}/signal`;
@@ -181,7 +184,7 @@ test('hot reloads leave no ghost, and a page can still open a space twice', asyn
   }
 });
 
-test('over plain http, the error names https', async ({ page }) => {
+test('over plain http, the error names https @slow', async ({ page }) => {
   // Every request is answered here, and none is sent.
   await page.route('**', route => {
     const { pathname } = new URL(route.request().url());

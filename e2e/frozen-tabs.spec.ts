@@ -51,7 +51,7 @@ async function withSheet(phone: BrowserContext, url: string): Promise<Booker> {
   return first;
 }
 
-test('[AGREE35] [AGREE38] two tabs take the vote from each other, and the frozen one keeps its last edit', async ({
+test('[AGREE35] [AGREE38] two tabs take the vote from each other, and the frozen one keeps its last edit @rest', async ({
   phone,
   server,
 }) => {

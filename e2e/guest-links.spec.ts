@@ -141,7 +141,7 @@ async function expectAll(guests: GuestClient[], expected: GuestClient['delivery'
     .toEqual(new Set([expected]));
 }
 
-test('three guests answer on phones while the organiser is away, two of them for the last place', async ({
+test('three guests answer on phones while the organiser is away, two of them for the last place @slow', async ({
   browser,
   startServer,
   folder,
@@ -235,7 +235,7 @@ test('three guests answer on phones while the organiser is away, two of them for
   expect(back.writer.errors).toEqual([]);
 });
 
-test('with an always-on copy the last place is decided without the organiser', async ({
+test('with an always-on copy the last place is decided without the organiser @slow', async ({
   browser,
   startServer,
   folder,
@@ -266,7 +266,7 @@ test('with an always-on copy the last place is decided without the organiser', a
   await expect(main(quin)).toContainText('Taken.');
 });
 
-test('200 guests behind one address count once, for two members and a tab of c55d35de', async ({
+test('200 guests behind one address count once, for two members and a tab of c55d35de @slow', async ({
   browser,
   startServer,
   folder,
@@ -333,7 +333,7 @@ test('200 guests behind one address count once, for two members and a tab of c55
   }
 });
 
-test('a moved date asks members and guests again, a cut link stays a partition, and a lock names the links that it ends', async ({
+test('a moved date asks members and guests again, a cut link stays a partition, and a lock names the links that it ends @slow', async ({
   browser,
   startServer,
   folder,
@@ -394,7 +394,7 @@ test('a moved date asks members and guests again, a cut link stays a partition, 
   await comesToSay(pia, 'This link has ended');
 });
 
-test('a page is published on request, refused by name if too large, and withdrawn by erasing', async ({
+test('a page is published on request, refused by name if too large, and withdrawn by erasing @slow', async ({
   browser,
   startServer,
   folder,
@@ -444,7 +444,7 @@ test('a page is published on request, refused by name if too large, and withdraw
   await look(pia, 'guest-broken');
 });
 
-test('a father answers for two, a member is led to the app, and the chosen date goes into a calendar', async ({
+test('a father answers for two, a member is led to the app, and the chosen date goes into a calendar @rest', async ({
   browser,
   startServer,
   folder,
@@ -512,7 +512,7 @@ test('a father answers for two, a member is led to the app, and the chosen date 
 });
 
 for (const commit of ['a7ae960a', 'faf9f73f'])
-  test(`a guest with a page of ${commit} is confirmed, keeps her place on today’s page, and sees its change`, async ({
+  test(`a guest with a page of ${commit} is confirmed, keeps her place on today’s page, and sees its change @rest`, async ({
     browser,
     startServer,
     folder,

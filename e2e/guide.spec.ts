@@ -7,7 +7,7 @@ import { Writer } from './writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-test('Settings names the version, and it and the help lead to the guide without a server', async ({
+test('Settings names the version, and it and the help lead to the guide without a server @rest', async ({
   browser,
   startServer,
 }) => {

@@ -12,7 +12,7 @@ const levers = ['the app’s switch', 'the browser’s offline mode', 'an `offli
 for (const lever of levers) {
   test(
     `${lever} stops delivery within 200 ms, is seen and heals within five seconds each`,
-    { tag: lever === levers[0] ? [] : '@slow' },
+    { tag: lever === levers[0] ? '@rest' : '@slow' },
     async ({ browser, server }) => {
       const context = await browser.newContext();
       const ana = await Writer.open(context, server.url, 'Ana');

@@ -5,7 +5,7 @@
 import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 
-test('scrubbing shows the recorded snapshots with their authors, and a restore travels', async ({
+test('scrubbing shows the recorded snapshots with their authors, and a restore travels @rest', async ({
   browser,
   server,
 }) => {

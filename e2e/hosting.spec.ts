@@ -116,7 +116,7 @@ async function doctorOf({ page, pill }: Writer) {
   return page.getByRole('region', { name: 'Connection doctor' }).locator('[data-step=meeting]');
 }
 
-test('under a path behind nginx, as in the example', async ({ startServer }) => {
+test('under a path behind nginx, as in the example @rest', async ({ startServer }) => {
   const server = await startServer(behindProxy);
   const { url } = await before('nginx', server);
   const { link } = await firstTest(`${url}/loom/`);
@@ -125,7 +125,7 @@ test('under a path behind nginx, as in the example', async ({ startServer }) => 
 });
 
 for (const proxy of ['nginx', 'caddy'] as const)
-  test(`[MAIL25] behind ${proxy}, a waiting tab hears of a new part`, async ({ startServer }, info) => {
+  test(`[MAIL25] behind ${proxy}, a waiting tab hears of a new part @slow`, async ({ startServer }, info) => {
     const server = await startServer([...behindProxy, '--mailboxes', info.outputPath('mailboxes')]);
     const ana = await Writer.open(await device(), `${(await before(proxy, server)).url}/loom/`, 'Ana');
     const heard: string[] = [];
@@ -154,7 +154,9 @@ for (const proxy of ['nginx', 'caddy'] as const)
     await expect.poll(() => heard).toContain(`part ${id}`);
   });
 
-test('as plain files under a path, with the server and its mailboxes elsewhere', async ({ startServer }) => {
+test('as plain files under a path, with the server and its mailboxes elsewhere @slow', async ({
+  startServer,
+}) => {
   const port = await freePort();
   const offers = ['--origin', `https://localhost:${String(port)}`, '--mailboxes', await newFolder()];
   const server = await startServer([...behindProxy, ...offers]);

@@ -54,7 +54,7 @@ function pairsInUse(writer: Writer): Promise<string[]> {
   });
 }
 
-test('a page learns of the STUN of its server, asks it, and is told where it came from', async ({
+test('a page learns of the STUN of its server, asks it, and is told where it came from @rest', async ({
   browser,
   server,
 }) => {
@@ -73,7 +73,7 @@ test('a page learns of the STUN of its server, asks it, and is told where it cam
   await expect.poll(answered).toBeGreaterThan(0);
 });
 
-test('with relays alone allowed, two browsers write together through coturn, by credentials of our server', async ({
+test('with relays alone allowed, two browsers write together through coturn, by credentials of our server @rest', async ({
   browser,
   startServer,
 }) => {
@@ -107,7 +107,7 @@ test(
   },
 );
 
-test('coturn with the flags of the manual does not relay into its own network', async ({
+test('coturn with the flags of the manual does not relay into its own network @slow', async ({
   browser,
   startServer,
 }) => {

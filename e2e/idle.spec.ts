@@ -1,7 +1,7 @@
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-test('an idle tab stops its caret and slows its beat, and wakes for the next key', async ({
+test('an idle tab stops its caret and slows its beat, and wakes for the next key @slow', async ({
   browser,
   server,
 }) => {
@@ -34,7 +34,10 @@ test('an idle tab stops its caret and slows its beat, and wakes for the next key
   expect(await blinks()).toBe(true);
 });
 
-test('a first visit asks for nothing that shares the line with the editor', async ({ page, server }) => {
+test('a first visit asks for nothing that shares the line with the editor @rest', async ({
+  page,
+  server,
+}) => {
   await page.goto(server.url);
   await expect(page.getByRole('textbox', { name: 'Page' })).toBeFocused();
   const loads = () =>

@@ -28,7 +28,7 @@ test.afterAll(async () => {
 
 const documentsOf = (page: Page) => page.getByRole('navigation', { name: 'Documents' });
 
-test('a folder of Obsidian and an archive of Notion come in while somebody writes', async ({
+test('a folder of Obsidian and an archive of Notion come in while somebody writes @rest', async ({
   browser,
   server,
 }) => {

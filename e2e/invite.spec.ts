@@ -6,7 +6,7 @@ import { decodeLinkFragment } from '../src/base/space-keys.ts';
 import { expect, test } from './test.ts';
 import { Writer, allEqual } from './writer.ts';
 
-test('the link brings names, carets and text; its key is in no request and no signaling frame', async ({
+test('the link brings names, carets and text; its key is in no request and no signaling frame @rest', async ({
   browser,
   server,
 }) => {

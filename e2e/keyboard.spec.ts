@@ -7,7 +7,7 @@ import { Keys } from './keys.ts';
 import { expect, test } from './test.ts';
 import { allEqual, Writer } from './writer.ts';
 
-test('by keyboard: a first page, its evidence, an invitation that is copied and followed, and a name', async ({
+test('by keyboard: a first page, its evidence, an invitation that is copied and followed, and a name @rest', async ({
   browser,
   server,
 }) => {

@@ -1,7 +1,7 @@
 /** Experiments with other engines: loaded by those who open one, or compare. */
 import { expect, test } from './test.ts';
 
-test('one compares engines, opens the moment of a figure, and goes on from there', async ({
+test('one compares engines, opens the moment of a figure, and goes on from there @rest', async ({
   page,
   server,
 }) => {

@@ -4,7 +4,7 @@ import type { Report } from '../src/coursework/report.ts';
 import { axeSource, faultsOf } from './axe.ts';
 import { expect, test } from './test.ts';
 
-test('a failing run opens at its violation, with bodies and logs', async ({ page, server }, info) => {
+test('a failing run opens at its violation, with bodies and logs @rest', async ({ page, server }, info) => {
   const file = info.outputPath('run.json');
   const command =
     'signaling-server/peerloom.mjs check examples/coursework/starters/gossip.mjs -w broadcast --nemesis partition --latency 40 --json';

@@ -43,7 +43,7 @@ async function playUntil(page: Page, name: string, told: RegExp): Promise<void> 
   await page.getByRole('button', { name: 'Pause' }).click();
 }
 
-test('one guesses, splits, books on both sides, goes back, branches, and sends the moment on @core', async ({
+test('one guesses, splits, books on both sides, goes back, branches, and sends the moment on @rest', async ({
   browser,
   server,
 }) => {
@@ -112,7 +112,7 @@ test('one guesses, splits, books on both sides, goes back, branches, and sends t
   expect(errors).toEqual([]);
 });
 
-test('a search leads to an experiment, in which own steps survive a reload and can be undone', async ({
+test('a search leads to an experiment, in which own steps survive a reload and can be undone @rest', async ({
   page,
   server,
 }) => {
@@ -141,7 +141,7 @@ test('a search leads to an experiment, in which own steps survive a reload and c
 const releasedLink =
   'AZsxHiLrnin46PW_l_Er3FiKc_LLBUCEbmaxbl5-iW5KamIKw4I5jCzMjnmJTE75LM45qfnMLvllDAwv2JkZGJk4OtSD73Anf2E2fMEOYtzhBpFHhI0B';
 
-test('a link of a released version keeps its steps and its moment', async ({ page, server }) => {
+test('a link of a released version keeps its steps and its moment @rest', async ({ page, server }) => {
   await page.goto(`${server.url}/lab#${releasedLink}`);
   await expect(page.getByRole('list', { name: 'Steps' })).toContainText(/Pause Dov.*Crash Bo/s);
   await expect(moment(page)).toHaveAttribute('aria-valuenow', '9.00');
@@ -162,7 +162,10 @@ test('on a laptop the picture of every experiment is in sight at its key step @s
   }
 });
 
-test('the machine finds a planted bug, and shows the schedule in the page', async ({ page, server }) => {
+test('the machine finds a planted bug, and shows the schedule in the page @slow', async ({
+  page,
+  server,
+}) => {
   const asked: string[] = [];
   page.on('request', request => asked.push(new URL(request.url()).pathname));
   await page.goto(`${server.url}/lab`);
@@ -202,13 +205,13 @@ test('who has opened it has it without a network @slow', async ({ browser, serve
   await expect(page.locator('lab-map')).toBeVisible();
 });
 
-test('a damaged link is told as that, and the first experiment is there', async ({ page, server }) => {
+test('a damaged link is told as that, and the first experiment is there @rest', async ({ page, server }) => {
   await page.goto(`${server.url}/lab#AQdamaged`);
   await expect(page.getByRole('alert')).toContainText('This link is damaged');
   await expect(page.getByRole('heading', { name: /^Consensus/, level: 1 })).toBeVisible();
 });
 
-test('it loads nothing of a space, and a space nothing of it', async ({ page, server }) => {
+test('it loads nothing of a space, and a space nothing of it @rest', async ({ page, server }) => {
   const asked: string[] = [];
   page.on('request', request => asked.push(new URL(request.url()).pathname));
   await page.goto(`${server.url}/#/lab`);
@@ -228,7 +231,7 @@ test('it loads nothing of a space, and a space nothing of it', async ({ page, se
   expect(worker).not.toMatch(/assets\/lab-|lab\.html"/);
 });
 
-test('the first picture comes from its recording, without running the experiment', async ({
+test('the first picture comes from its recording, without running the experiment @rest', async ({
   page,
   server,
 }) => {

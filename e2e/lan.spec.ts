@@ -72,7 +72,7 @@ async function phoneJoinsAndBooks(ana: Writer, browser: Browser, origin: string)
 }
 
 test(
-  'a space from localhost stays with --lan, and a phone in another network namespace joins and books',
+  'a space from localhost stays with --lan, and a phone in another network namespace joins and books @rest',
   { lock: '-exclusive-' },
   async ({ browser }) => {
     const without = whyNoCables();

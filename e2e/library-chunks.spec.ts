@@ -44,7 +44,7 @@ test.afterEach(async ({ browser }) => {
   for (const context of browser.contexts()) await context.close();
 });
 
-test('pages that share only documents request no further chunk, and know the founder', async ({
+test('pages that share only documents request no further chunk, and know the founder @rest', async ({
   browser,
 }) => {
   const contexts = [await browser.newContext(), await browser.newContext()];
@@ -65,7 +65,9 @@ test('pages that share only documents request no further chunk, and know the fou
   }
 });
 
-test('tabs that never asked for locks follow a removal, and a reading link opens', async ({ browser }) => {
+test('tabs that never asked for locks follow a removal, and a reading link opens @slow', async ({
+  browser,
+}) => {
   const contexts = await Promise.all([0, 1, 2, 3].map(() => browser.newContext()));
   const { link, others, ...first } = await group(contexts.slice(0, 3));
   const [bo, cy] = others as [Page, Page];
@@ -89,7 +91,9 @@ test('tabs that never asked for locks follow a removal, and a reading link opens
   expect(await itemsOf(cy)).not.toContain('after');
 });
 
-test('a page that hears of a lock and cannot load its code stops under the old key', async ({ browser }) => {
+test('a page that hears of a lock and cannot load its code stops under the old key @slow', async ({
+  browser,
+}) => {
   const contexts = [await browser.newContext(), await browser.newContext()];
   await refuse(contexts[1]!, 'space-locks');
   const { ana, link, others } = await group(contexts);
@@ -104,7 +108,7 @@ test('a page that hears of a lock and cannot load its code stops under the old k
   await expect.poll(() => again.evaluate(() => space!.locks.state.lock?.name)).toBe('Ana');
 });
 
-test('so does a tab that only finds the lock of another tab on the disk', async ({ browser }) => {
+test('so does a tab that only finds the lock of another tab on the disk @slow', async ({ browser }) => {
   const contexts = [await browser.newContext(), await browser.newContext()];
   const { ana, link } = await group(contexts);
   const secondTab = await openSpace(ana.context(), { link });
@@ -117,7 +121,7 @@ test('so does a tab that only finds the lock of another tab on the disk', async 
   await expect.poll(() => mustReopen(secondTab)).toBe(true);
 });
 
-test('a page that never asked for files keeps a copy; one that has asked can add them offline', async ({
+test('a page that never asked for files keeps a copy; one that has asked can add them offline @slow', async ({
   browser,
 }) => {
   const contexts = [await browser.newContext(), await browser.newContext()];
@@ -135,7 +139,7 @@ test('a page that never asked for files keeps a copy; one that has asked can add
   );
 });
 
-test('a chunk that does not load is not blamed on the disk', async ({ browser }) => {
+test('a chunk that does not load is not blamed on the disk @rest', async ({ browser }) => {
   const context = await browser.newContext();
   await refuse(context, 'tab-files');
   const page = await openSpace(context);

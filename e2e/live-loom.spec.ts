@@ -6,7 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, test } from './test.ts';
 import { threeTogether } from './three.ts';
 
-test('the last minute is drawn as it was, opens in the Lab with other words, and ShiViz reads it', async ({
+test('the last minute is drawn as it was, opens in the Lab with other words, and ShiViz reads it @rest', async ({
   browser,
   server,
 }) => {

@@ -10,7 +10,7 @@ import { Writer } from './writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-test('a cold load asks no other origin, and its fonts stay within their size', async ({
+test('a cold load asks no other origin, and its fonts stay within their size @rest', async ({
   browser,
   server,
 }) => {
@@ -38,7 +38,7 @@ test('a cold load asks no other origin, and its fonts stay within their size', a
   expect(bytesOf(name => name.endsWith('.woff2') && !name.includes('source-serif'))).toBeLessThan(75_000);
 });
 
-test('a visitor who comes back asks for the scripts that the browser has compiled, once', async ({
+test('a visitor who comes back asks for the scripts that the browser has compiled, once @slow', async ({
   browser,
   server,
 }) => {
@@ -59,7 +59,7 @@ test('a visitor who comes back asks for the scripts that the browser has compile
   await context.close();
 });
 
-test('a hundred first visits from one address fit into its limit of requests', async ({
+test('a hundred first visits from one address fit into its limit of requests @slow', async ({
   context,
   page,
   server,
@@ -103,7 +103,7 @@ test('a hundred people behind one address get every file and a place in one room
   }
 });
 
-test('the strict policy is in force and the page runs under it without a complaint', async ({
+test('the strict policy is in force and the page runs under it without a complaint @rest', async ({
   context,
   server,
 }) => {
@@ -120,7 +120,9 @@ test('the strict policy is in force and the page runs under it without a complai
   expect(complaints).toEqual([]);
 });
 
-test('an address that is no secure context says why it cannot work and what to do', async ({ server }) => {
+test('an address that is no secure context says why it cannot work and what to do @rest', async ({
+  server,
+}) => {
   // A name that the browser finds on this machine but does not trust as it trusts localhost.
   const browser = await chromium.launch({
     executablePath: findChromium() ?? chromium.executablePath(),

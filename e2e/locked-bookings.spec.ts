@@ -4,7 +4,7 @@ import { linkOf, lockWithout } from './locked.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-test('[AGREE28] Eli’s device decides and is removed: what was confirmed stays so, and more is confirmed', async ({
+test('[AGREE28] Eli’s device decides and is removed: what was confirmed stays so, and more is confirmed @slow', async ({
   browser,
   server,
 }) => {

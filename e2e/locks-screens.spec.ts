@@ -18,7 +18,7 @@ import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
 import type { Writer } from './writer.ts';
 
-test('a reading link shows the page as it is written, and nothing to write with', async ({
+test('a reading link shows the page as it is written, and nothing to write with @rest', async ({
   browser,
   server,
 }) => {
@@ -44,7 +44,7 @@ test('a reading link shows the page as it is written, and nothing to write with'
   expect([...ana.errors, ...rae.errors]).toEqual([]);
 });
 
-test('a new link ends the old one, whose guest is told whom to ask; members go on', async ({
+test('a new link ends the old one, whose guest is told whom to ask; members go on @slow', async ({
   browser,
   server,
 }) => {
@@ -85,7 +85,10 @@ test('a new link ends the old one, whose guest is told whom to ask; members go o
   expect([...ana.errors, ...bo.errors, ...gil.errors]).toEqual([]);
 });
 
-test('the removed are told, keep their copy, and come back by a new link', async ({ browser, server }) => {
+test('the removed are told, keep their copy, and come back by a new link @slow', async ({
+  browser,
+  server,
+}) => {
   const ana = await come(browser, server.url, 'Ana');
   await ana.type('Before. ');
   const eli = await come(browser, await ana.shareLink(), 'Eli');

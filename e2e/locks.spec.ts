@@ -51,7 +51,7 @@ function withProfile(name: string) {
   return chromium.launchPersistentContext(join(folder, name), test.info().project.use.launchOptions);
 }
 
-test('[LOCK2] [LOCK3] [LOCK5] Eli is removed while Cy is offline: Cy’s words arrive, and Eli reads and adds nothing', async ({
+test('[LOCK2] [LOCK3] [LOCK5] Eli is removed while Cy is offline: Cy’s words arrive, and Eli reads and adds nothing @slow', async ({
   browser,
   server,
 }) => {

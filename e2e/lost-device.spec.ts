@@ -20,7 +20,7 @@ import {
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-test('[LOCK37] [LOCK40] a stolen founder’s device leaves two spaces in one step', async ({
+test('[LOCK37] [LOCK40] a stolen founder’s device leaves two spaces in one step @slow', async ({
   browser,
   startServer,
 }, { outputDir }) => {
@@ -112,7 +112,7 @@ test('[LOCK37] [LOCK40] a stolen founder’s device leaves two spaces in one ste
   expect((await asked).type()).toBe('beforeunload');
 });
 
-test('[LOCK33] [LOCK40] a tablet that hears of a thief’s code first ends up with the owner’s', async ({
+test('[LOCK33] [LOCK40] a tablet that hears of a thief’s code first ends up with the owner’s @slow', async ({
   browser,
   startServer,
 }, { outputDir }) => {
@@ -172,7 +172,7 @@ test('[LOCK33] [LOCK40] a tablet that hears of a thief’s code first ends up wi
   await recover(latest.code);
 });
 
-test('[LOCK40] a report that a reload interrupts is finished in a second tab', async ({
+test('[LOCK40] a report that a reload interrupts is finished in a second tab @slow', async ({
   browser,
   server,
 }) => {
@@ -207,7 +207,7 @@ test('[LOCK40] a report that a reload interrupts is finished in a second tab', a
   );
 });
 
-test('[LOCK33] denying a thief’s code says that it has ended the printed one', async ({
+test('[LOCK33] denying a thief’s code says that it has ended the printed one @slow', async ({
   browser,
   startServer,
 }, { outputDir }) => {
@@ -238,7 +238,7 @@ test('[LOCK33] denying a thief’s code says that it has ended the printed one',
   await expect(page.getByText('Your recovery code was ended here, so replace it.').first()).toBeVisible();
 });
 
-test('[MAIL22] a device with a fast clock is lost during a new link, and its owner goes on from a copy', async ({
+test('[MAIL22] a device with a fast clock is lost during a new link, and its owner goes on from a copy @rest', async ({
   browser,
   startServer,
 }, { outputDir }) => {

@@ -25,7 +25,10 @@ async function sayTheSame(phone: Booker, laptop: Booker): Promise<void> {
 }
 const people = ({ page }: Booker) => page.getByRole('region', { name: 'People' });
 
-test('the phone that is the same person frees Monday, and the sheet says so', async ({ browser, server }) => {
+test('the phone that is the same person frees Monday, and the sheet says so @rest', async ({
+  browser,
+  server,
+}) => {
   const all = await bookers(browser, server.url, ['Fay', 'Ana', 'Ana'], { voters: 3, slots: ['Monday'] });
   const [fay, laptop, phone] = all as [Booker, Booker, Booker];
   await laptop.book('Monday');
@@ -44,7 +47,7 @@ test('the phone that is the same person frees Monday, and the sheet says so', as
   expect(errorsOf([fay, phone])).toEqual([]);
 });
 
-test('two devices of one person have one vote, also for a reader, and a later name shows on it', async ({
+test('two devices of one person have one vote, also for a reader, and a later name shows on it @slow', async ({
   browser,
   server,
 }) => {
@@ -75,7 +78,7 @@ test('two devices of one person have one vote, also for a reader, and a later na
   expect(ballots).toBe(2);
 });
 
-test('renaming a booked slot asks first, tells its owner wherever they are, and leaves a trace', async ({
+test('renaming a booked slot asks first, tells its owner wherever they are, and leaves a trace @slow', async ({
   browser,
   server,
 }) => {
@@ -100,7 +103,7 @@ test('renaming a booked slot asks first, tells its owner wherever they are, and 
   expect(errorsOf([ana, ben])).toEqual([]);
 });
 
-test('a question that is asked before the device has joined the group arrives all the same', async ({
+test('a question that is asked before the device has joined the group arrives all the same @rest', async ({
   browser,
   server,
 }) => {

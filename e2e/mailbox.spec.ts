@@ -59,7 +59,7 @@ async function leave(writer: Writer, saved = 'and on the server'): Promise<void>
   await writer.page.close();
 }
 
-test('with no two browsers open at once, a guest reads, votes and books, and later sees the confirmation @core', async ({
+test('with no two browsers open at once, a guest reads, votes and books, and later sees the confirmation @rest', async ({
   browser,
   startServer,
   folder,
@@ -142,7 +142,7 @@ test('with no two browsers open at once, a guest reads, votes and books, and lat
   await expect(cleo.page.getByRole('button', { name: 'Book Cabin' })).toBeVisible();
 });
 
-test('without a mailbox, Share says that somebody must be online, and who has a copy', async ({
+test('without a mailbox, Share says that somebody must be online, and who has a copy @slow', async ({
   browser,
   server,
 }) => {
@@ -217,7 +217,7 @@ test('reading links, the kept link and a removal all work through the mailbox @s
   await (await back(ana)).shows('Before. Bo. Eli. After. Bo again. Dev.');
 });
 
-test('another space of the device gets its news and sends its changes, also across a lock', async ({
+test('another space of the device gets its news and sends its changes, also across a lock @slow', async ({
   browser,
   startServer,
   folder,
@@ -308,7 +308,7 @@ test('a second tab, a reload, a host that is away or loses everything, and a ful
   await expect(delivery(bo)).not.toContainText('You can close');
 });
 
-test('closing asks until the mailbox has what was typed, and Share names the files that it lacks', async ({
+test('closing asks until the mailbox has what was typed, and Share names the files that it lacks @slow', async ({
   browser,
   startServer,
   folder,
@@ -340,7 +340,7 @@ test('closing asks until the mailbox has what was typed, and Share names the fil
   await downloads(await come(browser, link, 'Bo'), plan);
 });
 
-test('the first Share asks about the mailbox: closing it means yes, and no is remembered', async ({
+test('the first Share asks about the mailbox: closing it means yes, and no is remembered @slow', async ({
   browser,
   startServer,
   folder,
@@ -358,7 +358,7 @@ test('the first Share asks about the mailbox: closing it means yes, and no is re
   }
 });
 
-test('[LOCK24] Review shows what a removed device wrote later, and undoes it', async ({
+test('[LOCK24] Review shows what a removed device wrote later, and undoes it @slow', async ({
   browser,
   server,
 }) => {
@@ -385,7 +385,7 @@ test('[LOCK24] Review shows what a removed device wrote later, and undoes it', a
   await expect.poll(() => bo.text()).toMatch(/^(!Club notes|Club notes!)$/);
 });
 
-test('[MAIL14] removing the only copy of a space empties its mailbox, or says that it could not', async ({
+test('[MAIL14] removing the only copy of a space empties its mailbox, or says that it could not @slow', async ({
   browser,
   startServer,
   folder,
@@ -503,7 +503,7 @@ test('a tab of 5d9ce444 works beside a mailbox, and a newer tab carries its chan
 });
 
 for (const commit of ['a7ae960a', 'faf9f73f'])
-  test(`a tab of ${commit} and one of today’s take turns in one mailbox`, async ({
+  test(`a tab of ${commit} and one of today’s take turns in one mailbox @rest`, async ({
     browser,
     startServer,
     folder,
@@ -540,7 +540,7 @@ for (const commit of ['a7ae960a', 'faf9f73f'])
     }
   });
 
-test('an absent member has their latest name, from a meeting or from the server', async ({
+test('an absent member has their latest name, from a meeting or from the server @slow', async ({
   browser,
   context,
   startServer,

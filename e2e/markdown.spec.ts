@@ -9,7 +9,10 @@ import { Writer } from './writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-test('a cold load is an editable page with a caret in it, and no dialog', async ({ browser, server }) => {
+test('a cold load is an editable page with a caret in it, and no dialog @rest', async ({
+  browser,
+  server,
+}) => {
   const context = await browser.newContext();
   const page = await context.newPage();
   const dialogs: string[] = [];
@@ -77,7 +80,7 @@ async function pastePicture(page: Page): Promise<void> {
   });
 }
 
-test('a pasted picture travels, is shown by its words, outlives a reload, and comes from nobody’s server', async ({
+test('a pasted picture travels, is shown by its words, outlives a reload, and comes from nobody’s server @rest', async ({
   browser,
   server,
 }) => {
@@ -175,7 +178,7 @@ async function meansHarm(server: AppServer, browser: Browser, texts: typeof heav
   expect(ana.errors).toEqual([]);
 }
 
-test('a page that means harm runs nothing and asks for nothing', ({ browser, server }) =>
+test('a page that means harm runs nothing and asks for nothing @rest', ({ browser, server }) =>
   meansHarm(server, browser, heavy.slice(0, 1)));
 
 test(

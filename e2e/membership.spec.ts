@@ -139,7 +139,7 @@ function seenBy({ page }: Writer): Promise<Seen> {
 for (const tabs of [12, 16])
   test(
     `${String(tabs)} tabs: one that is killed is grey and then gone everywhere, a reload is one person, and a person who left stays away`,
-    { tag: tabs === 12 ? [] : '@slow', lock: '-exclusive-' },
+    { tag: '@slow', lock: '-exclusive-' },
     async ({ browser, server }) => {
       test.setTimeout(600_000);
       const { writers, contexts } = await crowdOf(browser, server.url, tabs);

@@ -5,7 +5,7 @@
 import { expect, test } from './test.ts';
 import { Writer, allEqual } from './writer.ts';
 
-test('back from offline it is said what was merged; one side’s words can go and come back, and no others with them', async ({
+test('back from offline it is said what was merged; one side’s words can go and come back, and no others with them @rest', async ({
   browser,
   server,
 }) => {

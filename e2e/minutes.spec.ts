@@ -7,7 +7,7 @@ import { Writer, allEqual } from './writer.ts';
 const phone = { viewport: { width: 390, height: 500 }, hasTouch: true, isMobile: true };
 
 for (const way of ['mouse', 'touch', 'keyboard'] as const)
-  test(`minutes are written by ${way}, without a Markdown character`, async ({ browser, server }) => {
+  test(`minutes are written by ${way}, without a Markdown character @slow`, async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(way === 'touch' ? phone : {}), server.url, 'Ana');
     const { page, editor } = ana;
     const { keyboard } = page;
@@ -85,7 +85,7 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const)
     expect(ana.errors).toEqual([]);
   });
 
-test('after a short split, a tick is there once, and both see competing values marked until one picks', async ({
+test('after a short split, a tick is there once, and both see competing values marked until one picks @rest', async ({
   browser,
   server,
 }) => {

@@ -51,7 +51,7 @@ async function installed(browser: Browser, url: string): Promise<Writer> {
   return ana;
 }
 
-test('a redirect to another origin is offered without the fragment, and one within the origin is followed', async ({
+test('a redirect to another origin is offered without the fragment, and one within the origin is followed @rest', async ({
   browser,
   front,
 }) => {
@@ -111,7 +111,7 @@ test(
 
 test(
   'Safari warns once that it deletes storage, and a refused key is named',
-  { tag: '@core' },
+  { tag: '@rest' },
   async ({ browser, context, server }) => {
     await context.addInitScript(
       `Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' })`,

@@ -13,7 +13,7 @@ async function healthOf({ url }: AppServer) {
   return (await response.json()) as { counters: Record<string, number> };
 }
 
-test('pages on two processes meet, directly and relayed, and outlive one of them', async ({
+test('pages on two processes meet, directly and relayed, and outlive one of them @rest', async ({
   browser,
   startServer,
 }) => {

@@ -59,7 +59,7 @@ async function threeViews(server: AppServer, browser: Parameters<Parameters<type
   return { writers, ana, bo, cleo, anas, bos, cleos, views, cloths };
 }
 
-test('a split and its healing are watched: links, copies and the cloth say on each screen what is so there', async ({
+test('a split and its healing are watched: links, copies and the cloth say on each screen what is so there @rest', async ({
   browser,
   server,
 }) => {
@@ -100,7 +100,7 @@ test('a split and its healing are watched: links, copies and the cloth say on ea
   expect(writers.flatMap(writer => writer.errors)).toEqual([]);
 });
 
-test('a tab that is switched off is off on its own map and silent on the others', async ({
+test('a tab that is switched off is off on its own map and silent on the others @slow', async ({
   browser,
   server,
 }) => {
@@ -116,7 +116,7 @@ test('a tab that is switched off is off on its own map and silent on the others'
   await expect(bos.link('Ana')).toContainText('Connected');
 });
 
-test('a delay set on one link is on that link’s round trip, and stays when its peer comes back', async ({
+test('a delay set on one link is on that link’s round trip, and stays when its peer comes back @slow', async ({
   browser,
   server,
 }) => {

@@ -5,7 +5,7 @@ import { expect, test } from './test.ts';
 
 const jargon = /mailbox|\bhost|vault|always-on|\block|fingerprint|compact|erase|go (?:on|along)\b|guest \d/i;
 
-test('a phone is asked for a name, reads no jargon, and reaches its other space with one press @core', async ({
+test('a phone is asked for a name, reads no jargon, and reaches its other space with one press @rest', async ({
   browser,
   startServer,
 }, info) => {

@@ -143,7 +143,7 @@ async function readable(page: Page): Promise<string> {
 }
 
 for (const kind of documentKinds)
-  test(`no word typed into a ${kind} document is lost`, async ({ browser, server }) => {
+  test(`no word typed into a ${kind} document is lost @slow`, async ({ browser, server }) => {
     test.info().annotations.push({ type: 'seed', description: `PEERLOOM_SEED=${seed}` });
     const open = async (url: string, name: string): Promise<Writer> => {
       const context = await browser.newContext();
@@ -199,7 +199,7 @@ for (const kind of documentKinds)
     }
   });
 
-test('no word typed into one table cell, or one folder’s name, on two devices apart is lost', async ({
+test('no word typed into one table cell, or one folder’s name, on two devices apart is lost @slow', async ({
   browser,
   server,
 }) => {

@@ -10,7 +10,7 @@ const keysOf = (lines: number) =>
     (insert, at) => ({ from: at, to: at, insert }),
   );
 
-test('a guest writes before its history is verified, also after a reload, and then looks back', async ({
+test('a guest writes before its history is verified, also after a reload, and then looks back @rest', async ({
   browser,
   server,
 }) => {
@@ -53,7 +53,7 @@ test('a guest writes before its history is verified, also after a reload, and th
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
 
-test('the founder is asked once whether to compact', async ({ browser, server }) => {
+test('the founder is asked once whether to compact @slow', async ({ browser, server }) => {
   test.slow();
   const context = await browser.newContext();
   await context.clock.install();

@@ -28,7 +28,10 @@ async function look(page: Page, name: string): Promise<void> {
   }
 }
 
-test('a series is corrected, printed and deleted, and a tie is settled', async ({ browser, server }) => {
+test('a series is corrected, printed and deleted, and a tie is settled @slow', async ({
+  browser,
+  server,
+}) => {
   const ana = new Booker(await Writer.open(await browser.newContext(options), server.url, 'Ana'), 'Ana');
   const { page } = ana;
   await ana.makeSheet('Hall');
@@ -108,7 +111,7 @@ test('a series is corrected, printed and deleted, and a tie is settled', async (
   expect(ana.writer.errors).toEqual([]);
 });
 
-test('a file is renamed, filed and found; a pasted invitation opens; missing code is reported', async ({
+test('a file is renamed, filed and found; a pasted invitation opens; missing code is reported @slow', async ({
   browser,
   server,
 }) => {
@@ -159,7 +162,7 @@ test('a file is renamed, filed and found; a pasted invitation opens; missing cod
   await expect(app.getByRole('dialog').getByRole('group', { name: 'Statutes.pdf' })).toBeVisible();
 });
 
-test('a slot that is moved onto an hour which someone else has added and booked is confirmed once', async ({
+test('a slot that is moved onto an hour which someone else has added and booked is confirmed once @slow', async ({
   browser,
   server,
 }) => {
@@ -200,7 +203,7 @@ test('a slot that is moved onto an hour which someone else has added and booked 
   await expect(bo.bookable('Confirmed')).toContainText('18:00');
 });
 
-test('overlapping slots are pointed out, and a monthly date follows its first day', async ({
+test('overlapping slots are pointed out, and a monthly date follows its first day @rest', async ({
   browser,
   server,
 }) => {

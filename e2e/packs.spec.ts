@@ -23,7 +23,7 @@ const history = ({ page }: Writer, call: string) =>
   page.evaluate(`peerloom.session.runtime.history().then(history => history.${call})`);
 const textOf = ({ page }: Writer) => page.evaluate('globalThis.peerloom?.session.page.text()');
 
-test('a tab of c81ba9bf gets all of a packed space from a guest, and is told once it is compacted', async ({
+test('a tab of c81ba9bf gets all of a packed space from a guest, and is told once it is compacted @slow', async ({
   browser,
   startServer,
 }) => {
@@ -106,7 +106,7 @@ test(
   },
 );
 
-test('a founder compacts in Settings, and guests get a long history without anybody reading it back', async ({
+test('a founder compacts in Settings, and guests get a long history without anybody reading it back @slow', async ({
   browser,
   startServer,
 }, info) => {

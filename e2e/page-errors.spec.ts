@@ -10,7 +10,7 @@ async function throwInPage(context: BrowserContext, code: string): Promise<void>
 }
 
 // `test.fail()` comes last, so only the fixture can supply the failure that it expects.
-test('a throw in a lazy chunk of the app fails the test @core', async ({ page, server }) => {
+test('a throw in a lazy chunk of the app fails the test', async ({ page, server }) => {
   await page.route('**/assets/find-*', async route => {
     const response = await route.fetch();
     await route.fulfill({ response, body: `throw new TypeError('planted');${await response.text()}` });
@@ -19,19 +19,21 @@ test('a throw in a lazy chunk of the app fails the test @core', async ({ page, s
   test.fail();
 });
 
-test('an unhandled rejection in a browser that the test has started fails it', async ({ launchOptions }) => {
+test('an unhandled rejection in a browser that the test has started fails it @rest', async ({
+  launchOptions,
+}) => {
   const context = await chromium.launchPersistentContext('', launchOptions);
   await throwInPage(context, `Promise.reject(new Error('planted'))`);
   await context.close();
   test.fail();
 });
 
-test('an error that the test names is allowed', async ({ context }) => {
+test('an error that the test names is allowed @rest', async ({ context }) => {
   allowPageError(/planted/);
   await throwInPage(context, `throw new Error('planted')`);
 });
 
-test('naming one error allows no other', async ({ context }) => {
+test('naming one error allows no other @rest', async ({ context }) => {
   allowPageError(/another/);
   await throwInPage(context, `throw new Error('planted')`);
   test.fail();

@@ -2,7 +2,7 @@
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-test('above the keyboard, the status bar makes way and the whole toolbar fits', async ({
+test('above the keyboard, the status bar makes way and the whole toolbar fits @rest', async ({
   browser,
   server,
 }) => {

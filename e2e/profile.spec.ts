@@ -2,7 +2,7 @@
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-test('a colour that is chosen right after a new name keeps that name', async ({ browser, server }) => {
+test('a colour that is chosen right after a new name keeps that name @rest', async ({ browser, server }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   const { page } = ana;
   const renameAndChoose = (name: string) =>

@@ -17,7 +17,7 @@ const stallUploads = ({ page }: PuppetWriter) =>
     session.mailbox!.sync = () => new Promise(() => undefined);
   });
 
-test('with no tab open, a guest’s request and a mention notify the organiser, and an ended link ends her bells', async ({
+test('with no tab open, a guest’s request and a mention notify the organiser, and an ended link ends her bells @rest', async ({
   browser,
 }, info) => {
   needs('firefox-esr');

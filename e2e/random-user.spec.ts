@@ -11,7 +11,7 @@ const shrinks = process.env.PEERLOOM_SHRINK !== undefined;
 for (let seed = 1; seed <= 30; seed++)
   test(
     `five people who write at random lose no word, with seed ${String(seed)}`,
-    { tag: seed === 1 ? [] : '@slow' },
+    { tag: '@slow' },
     async ({ browser, server }) => {
       test.setTimeout(shrinks ? 0 : 600_000);
       expect(await runSeed(realPeers(browser, server.url), stories, seed, shrinks)).toBeUndefined();

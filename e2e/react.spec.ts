@@ -42,7 +42,7 @@ async function serve(mode: 'development' | 'production', port: number) {
   return preview({ ...config, preview: { port } });
 }
 
-test('the example is short and has no cast, and shapes refuse what does not fit', async () => {
+test('the example is short and has no cast, and shapes refuse what does not fit @rest', async () => {
   const code = readFileSync(join(project.root, 'main.tsx'), 'utf8');
   expect(code.split('\n').length).toBeLessThan(80);
   expect(code).not.toMatch(/\bas\b|\bany\b|\w!/);
@@ -77,7 +77,7 @@ test('the example is short and has no cast, and shapes refuse what does not fit'
   expect(await project.typeErrors()).toBe('');
 });
 
-test('a server can import the entry points, and render with the hooks', () => {
+test('a server can import the entry points, and render with the hooks @rest', () => {
   const code = `
     import { createElement } from 'react';
     import { renderToString } from 'react-dom/server';
@@ -93,7 +93,7 @@ test('a server can import the entry points, and render with the hooks', () => {
 for (const mode of ['development', 'production'] as const)
   test(
     `two browsers share, undo and claim in a ${mode} build`,
-    { tag: mode === 'production' ? '@core' : [] },
+    { tag: mode === 'production' ? [] : '@slow' },
     async ({ browser, startServer }) => {
       const port = await freePort();
       const origin = `http://localhost:${String(port)}`;

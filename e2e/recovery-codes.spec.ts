@@ -19,7 +19,7 @@ import { releasedPath } from './released/unpack.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
 
-test('[LOCK25] the founder makes an admin, who removes somebody', async ({ browser, server }) => {
+test('[LOCK25] the founder makes an admin, who removes somebody @slow', async ({ browser, server }) => {
   const [ana, link] = await found(browser, server.url, 'Ana', 'Choir');
   const [bo, eli] = [await come(browser, link, 'Bo'), await come(browser, link, 'Eli')];
   for (const { page } of [ana, bo]) await page.setViewportSize({ width: 390, height: 800 });
@@ -34,7 +34,7 @@ test('[LOCK25] the founder makes an admin, who removes somebody', async ({ brows
   await expect(notice(ana)).toContainText('Bo removed Eli');
 });
 
-test('[LOCK29] one link adds a phone, with two spaces, the name and the right to remove', async ({
+test('[LOCK29] one link adds a phone, with two spaces, the name and the right to remove @slow', async ({
   browser,
   server,
 }) => {
@@ -63,7 +63,7 @@ test('[LOCK29] one link adds a phone, with two spaces, the name and the right to
   await expect(notice(back)).toContainText('Ana changed');
 });
 
-test('[LOCK31] five locks after printing a code, a founder recovers, also a later space, and removes somebody @core', async ({
+test('[LOCK31] five locks after printing a code, a founder recovers, also a later space, and removes somebody @rest', async ({
   browser,
   startServer,
 }) => {
@@ -105,7 +105,10 @@ test('[LOCK31] five locks after printing a code, a founder recovers, also a late
   await expect(notice(back)).toContainText('Ana changed');
 });
 
-test('a recovery code is offered once, when a space has something to lose', async ({ browser, server }) => {
+test('a recovery code is offered once, when a space has something to lose @slow', async ({
+  browser,
+  server,
+}) => {
   const context = await browser.newContext();
   await context.clock.install();
   const ana = await Writer.open(context, server.url, 'Ana');
@@ -150,7 +153,7 @@ async function backUp(browser: Browser, url: string) {
   return { ana, eli, recover };
 }
 
-test('[LOCK31] without a mailbox or a member, a code opens a backup, with the right to remove', async ({
+test('[LOCK31] without a mailbox or a member, a code opens a backup, with the right to remove @slow', async ({
   browser,
   server,
 }) => {
@@ -174,7 +177,7 @@ test('[LOCK31] a code opens a backup from before an erasure, and follows a membe
   await removes(await recover(), member, 'Eli');
 });
 
-test('[LOCK34] a new code outlives a lock by an open tab of version 1.0', async ({
+test('[LOCK34] a new code outlives a lock by an open tab of version 1.0 @slow', async ({
   browser,
   startServer,
 }) => {

@@ -29,7 +29,7 @@ async function metric(server: AppServer, name: string): Promise<number> {
   return Number(new RegExp(`^peerloom_signaling_${name} (\\d+)$`, 'm').exec(text)?.[1]);
 }
 
-test('a guest without WebRTC writes through the server, is shown so, and a cut link stays cut', async ({
+test('a guest without WebRTC writes through the server, is shown so, and a cut link stays cut @rest', async ({
   browser,
   server,
 }) => {
@@ -186,7 +186,10 @@ for (const [how, moves] of [
   );
 }
 
-test('a browser with WebRTC switched off founds a space, and joins one', async ({ browser, server }) => {
+test('a browser with WebRTC switched off founds a space, and joins one @slow', async ({
+  browser,
+  server,
+}) => {
   const ana = await Writer.open(await withoutWebRtc(browser, 'absent'), server.url, 'Ana');
   await ana.type('Club notes.');
   const bo = await Writer.open(await withoutWebRtc(browser, 'absent'), await ana.shareLink(), 'Bo');

@@ -145,7 +145,7 @@ for (const { commit, origin } of releases) {
   const linkOf = (kind: 'edit' | 'read' | 'keep' | 'ended-edit', url: string): string =>
     `${url}/s${releasedFragment(commit, kind)}`;
 
-  test(`${commit}: the founder’s profile opens, gives the same reading link, and lets a guest in`, async ({
+  test(`${commit}: the founder’s profile opens, gives the same reading link, and lets a guest in @rest`, async ({
     browser,
     server,
   }) => {
@@ -181,7 +181,7 @@ for (const { commit, origin } of releases) {
   if (has('always-on'))
     test(
       `${commit}: the always-on folder opens with the link from before both locks, and serves writers and readers`,
-      { tag: commit === 'c55d35de' ? '@core' : [] },
+      { tag: '@rest' },
       async ({ browser, server }) => {
         const link = linkOf('ended-edit', server.url);
         const peer = new PeerProcess('--link', link, '--data', await copyOf(commit, 'always-on'), '--moved');
@@ -203,7 +203,7 @@ for (const { commit, origin } of releases) {
       },
     );
 
-  test(`${commit}: the sealed file opens with its link`, async ({ browser, server }) => {
+  test(`${commit}: the sealed file opens with its link @rest`, async ({ browser, server }) => {
     const writer = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
     await writer.page.goto(`${server.url}/#/settings`);
     await writer.page.getByLabel('Restore from a file').setInputFiles(releasedPath(commit, 'space.peerloom'));
@@ -211,7 +211,7 @@ for (const { commit, origin } of releases) {
   });
 
   if (has('vault'))
-    test(`${commit}: the vault’s folder opens, and a new device fetches everything from it`, async ({
+    test(`${commit}: the vault’s folder opens, and a new device fetches everything from it @rest`, async ({
       browser,
       server,
     }) => {
@@ -231,7 +231,7 @@ for (const { commit, origin } of releases) {
     });
 
   if (has('mailboxes'))
-    test(`${commit}: a guest who is alone opens the space from the mailboxes`, async ({
+    test(`${commit}: a guest who is alone opens the space from the mailboxes @rest`, async ({
       browser,
       startServer,
     }) => {
@@ -245,7 +245,7 @@ for (const { commit, origin } of releases) {
 }
 
 for (const source of ['mailboxes', 'sealed file'])
-  test(`c55d35de: the recovery code and the ${source} bring back the founder’s space, booking and rights`, async ({
+  test(`c55d35de: the recovery code and the ${source} bring back the founder’s space, booking and rights @rest`, async ({
     browser,
     startServer,
   }) => {
@@ -270,7 +270,7 @@ for (const source of ['mailboxes', 'sealed file'])
     await expect(page.getByRole('menuitem', { name: 'Make an admin…' })).toBeVisible();
   });
 
-test('faf9f73f: waiting guests keep their order, and a personal link shows its booking', async ({
+test('faf9f73f: waiting guests keep their order, and a personal link shows its booking @rest', async ({
   browser,
   startServer,
 }) => {

@@ -77,7 +77,7 @@ async function openProfile(name: string): Promise<BrowserContext> {
   });
 }
 
-test('a browser profile opens with its text, comment, cards, ballot and confirmed booking', async ({
+test('a browser profile opens with its text, comment, cards, ballot and confirmed booking @rest', async ({
   startServer,
 }) => {
   await expectFree(profilePort);
@@ -136,7 +136,7 @@ test(
   },
 );
 
-test('the folder of an always-on replica opens, and hands everything to a guest; a sealed file brings the same', async ({
+test('the folder of an always-on replica opens, and hands everything to a guest; a sealed file brings the same @rest', async ({
   browser,
   server,
 }) => {
@@ -160,7 +160,7 @@ test('the folder of an always-on replica opens, and hands everything to a guest;
 });
 
 for (const commit of ['a15199c', 'c81ba9bf', 'c55d35de', 'a7ae960a', 'faf9f73f'])
-  test(`a tab of ${commit} and one of today’s write to each other, and both know that the other has it`, async ({
+  test(`a tab of ${commit} and one of today’s write to each other, and both know that the other has it @rest`, async ({
     browser,
     startServer,
   }) => {

@@ -52,7 +52,7 @@ async function writeTogether(browser: Browser, host: Writer, name: string): Prom
   return guest;
 }
 
-test('remove someone, back up, lose every device: a fresh one has the bookings, invites, and removes @core', async ({
+test('remove someone, back up, lose every device: a fresh one has the bookings, invites, and removes @rest', async ({
   browser,
   server,
 }) => {
@@ -131,7 +131,7 @@ test('a backup that does not know the link goes on by a new link @slow', async (
   expect(fresh.errors).toEqual([]);
 });
 
-test('a file from the other side of a lock opens for a member, and others learn which link it needs', async ({
+test('a file from the other side of a lock opens for a member, and others learn which link it needs @slow', async ({
   browser,
   server,
 }) => {
@@ -169,7 +169,7 @@ test('a file from the other side of a lock opens for a member, and others learn 
   expect(back.errors).toEqual([]);
 });
 
-test('[VAULT13] the saved links of a vault survive turning on reading links, and not a new link', async ({
+test('[VAULT13] the saved links of a vault survive turning on reading links, and not a new link @slow', async ({
   browser,
   server,
 }) => {

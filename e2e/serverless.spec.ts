@@ -55,7 +55,7 @@ test(
   },
 );
 
-test('with the server killed somebody joins by an offer and an answer that are pasted, and meets the rest @core', async ({
+test('with the server killed somebody joins by an offer and an answer that are pasted, and meets the rest @rest', async ({
   browser,
   server,
 }) => {

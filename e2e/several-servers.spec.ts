@@ -41,7 +41,7 @@ async function watch({ page }: Writer): Promise<() => Promise<string[]>> {
   return () => noticed.jsonValue();
 }
 
-test('one of two servers is killed: no member notices, and a guest comes in by the other', async ({
+test('one of two servers is killed: no member notices, and a guest comes in by the other @rest', async ({
   browser,
   startServer,
 }) => {

@@ -29,7 +29,7 @@ async function renderersOf(browser: Browser): Promise<number[]> {
 for (const until of ['silent', 'gone'] as const) {
   test(
     `a page that sleeps until it is ${until} and wakes has everything within five seconds, and loses nothing`,
-    { tag: until === 'silent' ? [] : '@slow' },
+    { tag: '@slow' },
     async ({ browser, server }) => {
       const ana = await Writer.open(await other.newContext(), server.url, 'Ana');
       await ana.type('Awake.');

@@ -48,7 +48,7 @@ test.skip(process.platform === 'win32', 'Windows has neither signals nor process
 
 const signals = ['SIGTERM', 'SIGKILL', 'SIGHUP'] as const;
 
-test('npm start that is told to end, killed or left by its terminal leaves no server behind', async () => {
+test('npm start that is told to end, killed or left by its terminal leaves no server behind @rest', async () => {
   await Promise.all(signals.map(async signal => endedBy(signal, 'npm', ['start'], await freePort())));
 });
 

@@ -98,7 +98,7 @@ async function kill(page: Page): Promise<void> {
   await crashed;
 }
 
-test('three browsers move money while the leader is killed, and the total never changes', async ({
+test('three browsers move money while the leader is killed, and the total never changes @rest', async ({
   browser,
 }) => {
   const open = async (link?: string) =>
@@ -128,7 +128,7 @@ test('three browsers move money while the leader is killed, and the total never 
   for (const page of others) expect(await listOf(page)).toEqual(await listOf(back));
 });
 
-test('a second tab reads after a token, waits for a lock, and decides once the first tab is gone', async ({
+test('a second tab reads after a token, waits for a lock, and decides once the first tab is gone @slow', async ({
   browser,
 }) => {
   const context = await browser.newContext();
@@ -161,60 +161,62 @@ test('a second tab reads after a token, waits for a lock, and decides once the f
 });
 
 for (const commit of ['5d9ce444', 'c81ba9bf', 'c55d35de', 'a7ae960a', 'faf9f73f'])
-  test(`a tab of ${commit} decides transactions, follows them as a voter, and still books`, async ({
-    browser,
-  }) => {
-    const port = library.sparePort();
-    const distDir = releasedPath(commit, 'app');
-    const released = await createSignalingServer({
-      distDir,
-      port,
-      also: [library.app().url.replace('http', 'ws')],
-    });
-    try {
-      const context = await soonStable(await browser.newContext({ serviceWorkers: 'block' }));
-      const old = new Booker(await Writer.open(context, `http://localhost:${String(port)}`, 'Old'), 'Old');
-      const link = await old.writer.shareLink();
-      const open = async () =>
-        library.openSpace(await soonStable(await browser.newContext()), { link, store: true });
-      const ana = await open();
-      await openAccounts(ana);
-      expect((await statusOf(ana)).decider).toMatchObject({ isThisDevice: false, name: 'Old' });
-      // Enough history for a compaction.
-      await ana.evaluate(async () => {
-        for (let n = 0; n < 40; n++)
-          await space!.store.transact(tx => tx.put('large', new Uint8Array(60_000).fill(n)));
-        await space!.store.transact(tx => tx.delete('large'));
-        await space!.store.lock('printer');
+  test(
+    `a tab of ${commit} decides transactions, follows them as a voter, and still books`,
+    { tag: commit === 'faf9f73f' ? '@rest' : '@slow' },
+    async ({ browser }) => {
+      const port = library.sparePort();
+      const distDir = releasedPath(commit, 'app');
+      const released = await createSignalingServer({
+        distDir,
+        port,
+        also: [library.app().url.replace('http', 'ws')],
       });
-      const bo = await open();
-      for (const page of [ana, bo]) await hasVoters(page, 3);
-      await Promise.all([startTransfers(ana, 'ana'), startTransfers(bo, 'bo')]);
-
-      // It is away for a while, and comes back as a follower.
-      const away = await old.crash();
-      await Promise.all([ana, bo].map(commitsMore));
-      await away.comeBack();
-      await old.makeSheet('Hall');
-      await old.offer('Friday');
-      await old.book('Friday');
-      await expect(old.wish('Friday')).toContainText('Confirmed');
-      await Promise.all([stopAndAudit(ana, 'ana'), stopAndAudit(bo, 'bo')]);
-
-      // Its own machine has come to the same: a whole number is a version, a tag and a varint.
-      const inOldTab = () =>
-        old.page.evaluate(() => {
-          const stored =
-            globalThis.peerloom?.session.group.client?.peekRange({ from: 'app/', to: 'app0' }, 100) ?? [];
-          const numberIn = (bytes?: Uint8Array) =>
-            bytes?.slice(2).reduceRight((n, byte) => 128 * n + (byte % 128), 0);
-          return Object.fromEntries(
-            stored.map(({ key, value }) => [key.slice('app/'.length), numberIn(value)]),
-          );
+      try {
+        const context = await soonStable(await browser.newContext({ serviceWorkers: 'block' }));
+        const old = new Booker(await Writer.open(context, `http://localhost:${String(port)}`, 'Old'), 'Old');
+        const link = await old.writer.shareLink();
+        const open = async () =>
+          library.openSpace(await soonStable(await browser.newContext()), { link, store: true });
+        const ana = await open();
+        await openAccounts(ana);
+        expect((await statusOf(ana)).decider).toMatchObject({ isThisDevice: false, name: 'Old' });
+        // Enough history for a compaction.
+        await ana.evaluate(async () => {
+          for (let n = 0; n < 40; n++)
+            await space!.store.transact(tx => tx.put('large', new Uint8Array(60_000).fill(n)));
+          await space!.store.transact(tx => tx.delete('large'));
+          await space!.store.lock('printer');
         });
-      await expect.poll(inOldTab).toEqual(await listOf(ana));
-      expect(old.writer.errors).toEqual([]);
-    } finally {
-      await released.close();
-    }
-  });
+        const bo = await open();
+        for (const page of [ana, bo]) await hasVoters(page, 3);
+        await Promise.all([startTransfers(ana, 'ana'), startTransfers(bo, 'bo')]);
+
+        // It is away for a while, and comes back as a follower.
+        const away = await old.crash();
+        await Promise.all([ana, bo].map(commitsMore));
+        await away.comeBack();
+        await old.makeSheet('Hall');
+        await old.offer('Friday');
+        await old.book('Friday');
+        await expect(old.wish('Friday')).toContainText('Confirmed');
+        await Promise.all([stopAndAudit(ana, 'ana'), stopAndAudit(bo, 'bo')]);
+
+        // Its own machine has come to the same: a whole number is a version, a tag and a varint.
+        const inOldTab = () =>
+          old.page.evaluate(() => {
+            const stored =
+              globalThis.peerloom?.session.group.client?.peekRange({ from: 'app/', to: 'app0' }, 100) ?? [];
+            const numberIn = (bytes?: Uint8Array) =>
+              bytes?.slice(2).reduceRight((n, byte) => 128 * n + (byte % 128), 0);
+            return Object.fromEntries(
+              stored.map(({ key, value }) => [key.slice('app/'.length), numberIn(value)]),
+            );
+          });
+        await expect.poll(inOldTab).toEqual(await listOf(ana));
+        expect(old.writer.errors).toEqual([]);
+      } finally {
+        await released.close();
+      }
+    },
+  );

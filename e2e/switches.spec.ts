@@ -31,7 +31,7 @@ async function onSlowDisk(browser: Browser): Promise<BrowserContext> {
 for (const lever of ['the tab', 'one link'] as const) {
   test(
     `what was handed to the courier before ${lever} was switched off stays here until it is on again`,
-    { tag: lever === 'the tab' ? [] : '@slow' },
+    { tag: '@slow' },
     async ({ browser, server }) => {
       const ana = await Writer.open(await onSlowDisk(browser), server.url, 'Ana');
       await ana.type('Before.');

@@ -27,7 +27,7 @@ async function choose({ page }: Writer, name: string): Promise<void> {
   await page.getByRole('option', { name, exact: true }).click();
 }
 
-test('moves, deleted rows and competing values outlast reloads, and erasing asks about them', async ({
+test('moves, deleted rows and competing values outlast reloads, and erasing asks about them @rest', async ({
   browser,
   server,
 }) => {
@@ -90,83 +90,86 @@ for (const [version, commit] of [
   ['1.1', 'a7ae960a'],
   ['1.2', 'faf9f73f'],
 ] as const)
-  test(`beside a tab of version ${version}, copies converge and both versions’ repairs come to rest`, async ({
-    browser,
-    startServer,
-  }) => {
-    test.setTimeout(60_000 * (rounds + 1));
-    const port = await freePort();
-    const oldPort = await freePort();
-    const url = `http://localhost:${String(port)}`;
-    const oldUrl = `http://localhost:${String(oldPort)}`;
-    await startServer(['--origin', url, '--origin', oldUrl], port);
-    const app = await createSignalingServer({
-      distDir: releasedPath(commit, 'app'),
-      port: oldPort,
-      also: [url.replace('http', 'ws')],
-    });
-    try {
-      const old = await Writer.open(await browser.newContext(), oldUrl, 'Old');
-      const { hash } = new URL(await old.shareLink());
-      const today = await Writer.open(await browser.newContext(), `${url}/s${hash}`, 'Today');
-      const writers = [old, today];
-      for (const writer of writers) await writer.loaded();
-      const random = new SeededRandom(String(commitSeed()));
-      for (let round = 0; round < rounds; round++) {
-        const start = `- [ ] Fee 120\n- [ ] Cook: \n\n${costs} of round ${String(round)}`;
-        await old.editor
-          .getByText(/^End|Start writing/)
-          .first()
-          .click({ force: true });
-        await old.page.keyboard.press('ControlOrMeta+a');
-        await old.page.keyboard.insertText(start);
-        await allEqual(writers, text => text === start);
-        await today.switchNetwork(false);
-        const story: string[] = [];
-        for (const writer of [old, old, old, today, today, today]) {
-          const { keyboard } = writer.page;
-          const cells = writer.editor.locator('th, td');
-          await cells.first().waitFor();
-          const index = random.below(await cells.count());
-          await cells.nth(index).click();
-          const kind = random.below(5);
-          let step = kind === 0 ? String(500 + story.length) : ` word${String(story.length)}`;
-          if (kind === 0) await keyboard.press('ControlOrMeta+a');
-          if (kind < 2) await keyboard.type(step);
-          else {
-            await keyboard.press('Alt+F10');
-            const options = writer.page.getByRole('option', { name: /row|column/ });
-            await expect(options.first(), story.join()).toBeVisible();
-            const option = options.nth(random.below(await options.count()));
-            step = await option.innerText();
-            await option.click();
+  test(
+    `beside a tab of version ${version}, copies converge and both versions’ repairs come to rest`,
+    { tag: version === '1.2' ? '@rest' : '@slow' },
+    async ({ browser, startServer }) => {
+      test.setTimeout(60_000 * (rounds + 1));
+      const port = await freePort();
+      const oldPort = await freePort();
+      const url = `http://localhost:${String(port)}`;
+      const oldUrl = `http://localhost:${String(oldPort)}`;
+      await startServer(['--origin', url, '--origin', oldUrl], port);
+      const app = await createSignalingServer({
+        distDir: releasedPath(commit, 'app'),
+        port: oldPort,
+        also: [url.replace('http', 'ws')],
+      });
+      try {
+        const old = await Writer.open(await browser.newContext(), oldUrl, 'Old');
+        const { hash } = new URL(await old.shareLink());
+        const today = await Writer.open(await browser.newContext(), `${url}/s${hash}`, 'Today');
+        const writers = [old, today];
+        for (const writer of writers) await writer.loaded();
+        const random = new SeededRandom(String(commitSeed()));
+        for (let round = 0; round < rounds; round++) {
+          const start = `- [ ] Fee 120\n- [ ] Cook: \n\n${costs} of round ${String(round)}`;
+          await old.editor
+            .getByText(/^End|Start writing/)
+            .first()
+            .click({ force: true });
+          await old.page.keyboard.press('ControlOrMeta+a');
+          await old.page.keyboard.insertText(start);
+          await allEqual(writers, text => text === start);
+          await today.switchNetwork(false);
+          const story: string[] = [];
+          for (const writer of [old, old, old, today, today, today]) {
+            const { keyboard } = writer.page;
+            const cells = writer.editor.locator('th, td');
+            await cells.first().waitFor();
+            const index = random.below(await cells.count());
+            await cells.nth(index).click();
+            const kind = random.below(5);
+            let step = kind === 0 ? String(500 + story.length) : ` word${String(story.length)}`;
+            if (kind === 0) await keyboard.press('ControlOrMeta+a');
+            if (kind < 2) await keyboard.type(step);
+            else {
+              await keyboard.press('Alt+F10');
+              const options = writer.page.getByRole('option', { name: /row|column/ });
+              await expect(options.first(), story.join()).toBeVisible();
+              const option = options.nth(random.below(await options.count()));
+              step = await option.innerText();
+              await option.click();
+            }
+            story.push(`${String(index)}: ${step}`);
           }
-          story.push(`${String(index)}: ${step}`);
+          for (const [writer, keys] of [
+            [old, 'Backspace 5 ArrowDown End A l'],
+            [today, 'Alt+ArrowDown ArrowUp End B o'],
+          ] as const)
+            for (const key of ['ControlOrMeta+Home', 'End', ...keys.split(' ')])
+              await writer.page.keyboard.press(key);
+          for (const { page } of writers) {
+            await page.keyboard.press('ControlOrMeta+End');
+            for (let n = 3 + random.below(6); n > 0; n--) await page.keyboard.press('Shift+ArrowLeft');
+            await page.keyboard.press(random.below(2) === 0 ? 'ControlOrMeta+b' : 'ControlOrMeta+i');
+          }
+          await today.switchNetwork(true);
+          const logs = () =>
+            Promise.all(
+              writers.map(({ page }) => page.evaluate('peerloom.session.replica.delivered.length')),
+            );
+          // Longer than the pause after which each version looks for something to repair.
+          await expect(async () => {
+            await allEqual(writers, () => true);
+            const before = await logs();
+            await today.page.waitForTimeout(4000);
+            expect(await logs()).toEqual(before);
+          }, story.join(', ')).toPass({ timeout: 45_000 });
         }
-        for (const [writer, keys] of [
-          [old, 'Backspace 5 ArrowDown End A l'],
-          [today, 'Alt+ArrowDown ArrowUp End B o'],
-        ] as const)
-          for (const key of ['ControlOrMeta+Home', 'End', ...keys.split(' ')])
-            await writer.page.keyboard.press(key);
-        for (const { page } of writers) {
-          await page.keyboard.press('ControlOrMeta+End');
-          for (let n = 3 + random.below(6); n > 0; n--) await page.keyboard.press('Shift+ArrowLeft');
-          await page.keyboard.press(random.below(2) === 0 ? 'ControlOrMeta+b' : 'ControlOrMeta+i');
-        }
-        await today.switchNetwork(true);
-        const logs = () =>
-          Promise.all(writers.map(({ page }) => page.evaluate('peerloom.session.replica.delivered.length')));
-        // Longer than the pause after which each version looks for something to repair.
-        await expect(async () => {
-          await allEqual(writers, () => true);
-          const before = await logs();
-          await today.page.waitForTimeout(4000);
-          expect(await logs()).toEqual(before);
-        }, story.join(', ')).toPass({ timeout: 45_000 });
+        expect([...old.errors, ...today.errors]).toEqual([]);
+      } finally {
+        await app.close();
       }
-      expect([...old.errors, ...today.errors]).toEqual([]);
-    } finally {
-      await app.close();
-    }
-  });
+    },
+  );

@@ -38,7 +38,7 @@ async function type(page: Page, at: 'start' | 'end', text: string): Promise<void
   await page.evaluate(() => globalThis.space?.token());
 }
 
-test('two browsers with Tiptap edit offline, reload and converge', async ({ browser, startServer }) => {
+test('two browsers with Tiptap edit offline, reload and converge @rest', async ({ browser, startServer }) => {
   const server = await startServer(['--origin', new URL(app.url).origin]);
   const online = `&signaling=ws://localhost:${String(server.port)}/signal`;
   const [ana, bo] = [await browser.newPage(), await browser.newPage()];

@@ -14,7 +14,7 @@ const pattern = ({ networkView }: Writer): Promise<string> =>
     .locator('ws-weave rect')
     .evaluateAll(rects => rects.map(rect => rect.classList.contains('weft')).join());
 
-test('each step of the README’s tour gives what it says', async ({ browser, plainServer: server }) => {
+test('each step of the README’s tour gives what it says @slow', async ({ browser, plainServer: server }) => {
   const steps = tour.split(/^\d+\. /m).slice(1);
   /** Runs the README's next step, which must have these words. */
   const step = (words: string, run: () => Promise<void>): Promise<void> => {

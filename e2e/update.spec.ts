@@ -73,7 +73,7 @@ async function outdatedTab(
 
 const buildOf = (page: Page) => page.locator('meta[name="build"]').count();
 
-test('a new version is offered, comes with consent alone, and leaves the text as it was', async ({
+test('a new version is offered, comes with consent alone, and leaves the text as it was @rest', async ({
   context,
 }) => {
   await withApp(async (url, publish) => {

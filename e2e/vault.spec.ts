@@ -106,10 +106,7 @@ async function waiting(context: BrowserContext, link: string) {
   return { writer, screen, fetch };
 }
 
-test('a lost laptop comes back from a vault that was killed in between @core', async ({
-  browser,
-  server,
-}) => {
+test('a lost laptop comes back from a vault that was killed in between', async ({ browser, server }) => {
   const { ana, vault, peer, file, spaceLink, keepLink } = await setUp(server, browser);
   await write(ana, ' Then sow.');
   await expect(vault.locator('.state')).toContainText('Not there yet: 1 change.');

@@ -66,7 +66,7 @@ async function look(page: Page, name: string): Promise<void> {
   }
 }
 
-test('a club plans a date, books, waits, assigns cards, and finds what is new after being away @core', async ({
+test('a club plans a date, books, waits, assigns cards, and finds what is new after being away @rest', async ({
   browser,
   server,
 }) => {
@@ -254,7 +254,7 @@ test('a club plans a date, books, waits, assigns cards, and finds what is new af
   expect(errorsOf([anaBooks, boBooks])).toEqual([]);
 });
 
-test('a comment is counted until it is read, a mention notifies, and a first copy is not marked', async ({
+test('a comment is counted until it is read, a mention notifies, and a first copy is not marked @rest', async ({
   browser,
   server,
 }) => {
@@ -299,7 +299,7 @@ test('a comment is counted until it is read, a mention notifies, and a first cop
   await expect.poll(() => bo.page.evaluate('shown')).toEqual(['Ana mentioned you']);
 });
 
-test('folders by keyboard and by drag, a table cell, the trash, and removing the space from a device', async ({
+test('folders by keyboard and by drag, a table cell, the trash, and removing the space from a device @slow', async ({
   browser,
   server,
 }) => {
@@ -423,7 +423,7 @@ test('a tab of 5d9ce444 reads dated slots, shares pooled ones, and books nothing
   }
 });
 
-test('removing a space names the files that only this device has, and deletes them', async ({
+test('removing a space names the files that only this device has, and deletes them @slow', async ({
   browser,
   server,
 }) => {

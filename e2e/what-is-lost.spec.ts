@@ -55,7 +55,7 @@ test(
   },
 );
 
-test('a browser that has lost all databases of the site still knows the space: its words come back from the others', async ({
+test('a browser that has lost all databases of the site still knows the space: its words come back from the others @rest', async ({
   browser,
   server,
 }) => {

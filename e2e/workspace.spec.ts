@@ -19,7 +19,7 @@ async function command(page: Page, words: string): Promise<void> {
   await expect(palette(page)).toBeHidden();
 }
 
-test('by keyboard alone: documents are made, searched, and opened at the place that was found', async ({
+test('by keyboard alone: documents are made, searched, and opened at the place that was found @slow', async ({
   browser,
   server,
 }) => {
@@ -65,7 +65,7 @@ test('by keyboard alone: documents are made, searched, and opened at the place t
   expect(ana.errors).toEqual([]);
 });
 
-test('the search finds every card, a comment that has followed its words, and who booked', async ({
+test('the search finds every card, a comment that has followed its words, and who booked @rest', async ({
   browser,
   server,
 }) => {
@@ -128,7 +128,7 @@ test('what others write is found, too @slow', async ({ browser, server }) => {
   expect(ana.errors).toEqual([]);
 });
 
-test('the sheet of shortcuts lists the keys, and a letter that is typed on the page is a letter', async ({
+test('the sheet of shortcuts lists the keys, and a letter that is typed on the page is a letter @slow', async ({
   page,
   server,
 }) => {
@@ -147,7 +147,7 @@ test('the sheet of shortcuts lists the keys, and a letter that is typed on the p
   await expect(sheet).toBeHidden();
 });
 
-test('settings: the name travels, the look is kept, and the keys are told apart', async ({
+test('settings: the name travels, the look is kept, and the keys are told apart @slow', async ({
   browser,
   server,
 }) => {
@@ -184,7 +184,10 @@ test('settings: the name travels, the look is kept, and the keys are told apart'
   await expect(ana.editor).toBeVisible();
 });
 
-test('home: a template is begun, and what was open lately leads back to it', async ({ browser, server }) => {
+test('home: a template is begun, and what was open lately leads back to it @slow', async ({
+  browser,
+  server,
+}) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('# Harbour');
   await command(ana.page, 'spaces');

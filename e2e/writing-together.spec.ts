@@ -6,7 +6,7 @@ test.use({ serviceWorkers: 'allow' });
 // This file is played last: as one piece it would leave the other workers idle.
 test.describe.configure({ mode: 'parallel' });
 
-test('a first visit is a page with a caret in it; `/` reopens the last space', async ({
+test('a first visit is a page with a caret in it; `/` reopens the last space @rest', async ({
   context,
   server,
 }) => {
@@ -25,7 +25,7 @@ test('a first visit is a page with a caret in it; `/` reopens the last space', a
   expect(first.errors).toEqual([]);
 });
 
-test('an invited browser sees the text, then name, colour and cursor; both type and stay equal @core', async ({
+test('an invited browser sees the text, then name, colour and cursor; both type and stay equal', async ({
   browser,
   server,
 }) => {
@@ -82,7 +82,7 @@ test('two who have drawn the same colour are told apart @slow', async ({ browser
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
 
-test('undo takes back only my own words, and remote edits leave my caret alone', async ({
+test('undo takes back only my own words, and remote edits leave my caret alone @slow', async ({
   browser,
   server,
 }) => {
@@ -108,7 +108,7 @@ test('undo takes back only my own words, and remote edits leave my caret alone',
 
 for (const way of ['the switch', 'DevTools offline'] as const) {
   const tag = way === 'the switch' ? '' : ' @slow';
-  test(`with ${way} off both sides go on, and converge when it is on again${tag}`, async ({
+  test(`with ${way} off both sides go on, and converge when it is on again${tag} @slow`, async ({
     browser,
     server,
   }) => {
@@ -154,7 +154,7 @@ test(
   },
 );
 
-test('browser closed and server stopped: the page loads, the text is there, editing goes on; later it syncs @core', async ({
+test('browser closed and server stopped: the page loads, the text is there, editing goes on; later it syncs', async ({
   browser,
   server,
 }) => {
@@ -180,7 +180,7 @@ test('browser closed and server stopped: the page loads, the text is there, edit
   await allEqual([again, bo], text => text === 'Kept at home. Written without a server.');
 });
 
-test('tabs of one browser are peers of their own, and what any of them kept is in reach of the others', async ({
+test('tabs of one browser are peers of their own, and what any of them kept is in reach of the others @slow', async ({
   context,
   server,
 }) => {

@@ -45,7 +45,10 @@ async function losses(apps: readonly Page[]): Promise<string[]> {
   });
 }
 
-test('y-webrtc apps of another origin write one text through faults', async ({ browser, startServer }) => {
+test('y-webrtc apps of another origin write one text through faults @rest', async ({
+  browser,
+  startServer,
+}) => {
   test.setTimeout(playMs + test.info().timeout);
   const site = await serveApp();
   const server = await startServer(['--host', '127.0.0.1', '--no-stun']);

@@ -36,7 +36,7 @@ const startPeer = (dataDir: string) =>
 
 test(
   '[PEER1] two people never meet: what one wrote reaches the other through the always-on replica, which is killed and restarted in between',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const dataDir = join(root, 'one');
     let peer = await startPeer(dataDir);
@@ -68,7 +68,7 @@ test(
 
 test(
   '[PEER2] it reports its state on this computer only, shows its key only to its user, and lets no second process in',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const dataDir = join(root, 'two');
     const peer = await startPeer(dataDir);

@@ -153,7 +153,7 @@ test.each(['damaged', 'deleted', 'last'])(
   },
 );
 
-test('an export counts the changes inside packs, as its import does', { tags: 'rest' }, async () => {
+test('an export counts the changes inside packs, as its import does', { tags: 'slow' }, async () => {
   const file = join(root, 'packed.peerloom');
   const ana = await opened('packed');
   await write(ana, ...Array.from({ length: 2100 }, () => 'x'));

@@ -27,7 +27,7 @@ const poll = { timeout: 60_000, interval: 50 };
 
 test(
   '[PEER6] two processes with one copied folder both say so and are not well; when one stops, people are connected with the other',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const secret = crypto.getRandomValues(new Uint8Array(32));
     const url = `ws://127.0.0.1:${String(server.port)}/signal`;

@@ -70,7 +70,7 @@ const diskFull = () => Promise.reject(Object.assign(new Error('no space left'), 
 
 test.concurrent(
   '[VAULT7] a new device gets a space from the vault alone, also a file of many pieces',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const { ana, vault, dataDir } = await filled();
     await ana.write(randomBytes(vaultPieceBytesMax * 1.5).toString('hex'));
@@ -87,7 +87,7 @@ test.concurrent(
 
 test.concurrent(
   '[LOCK11] a vault’s disk holds none of a thousand words, and no id of the space',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const { files, found, search, batches } = await leaksOnDisk(url, newFolder());
     expect({ files, found }).toEqual({ files: 2, found: {} });
@@ -104,7 +104,7 @@ test.concurrent.each([
   ['shortened', (bytes: Buffer) => bytes.subarray(0, -1)],
 ])(
   '[LOCK11] [VAULT9] a %s file is refused, the vault says so, and the next visit replaces it',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async (_how, damage) => {
     const { ana, vault, dataDir } = await filled();
     const path = join(dataDir, 'files', readdirSync(join(dataDir, 'files'))[1]!);
@@ -123,7 +123,7 @@ test.concurrent.each([
 
 test.concurrent(
   '[VAULT3] another device with the keep link cannot put, drop or give a key',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const { ana, vault, dataDir } = await filled();
     const before = readdirSync(join(dataDir, 'files'));
@@ -144,7 +144,7 @@ test.concurrent(
 
 test.concurrent(
   '[VAULT4] beyond its quota a vault takes nothing, says so, and keeps what it has',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const { ana, vault, dataDir } = await filled(5000);
     await ana.write(randomBytes(5000).toString('hex'));
@@ -196,7 +196,7 @@ test.concurrent(
 
 test.concurrent(
   '[VAULT6] a disk that is full at any step loses nothing, and the vault goes on when there is room',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     let fullAt = '';
     const { ana, vault, dataDir } = await filled(undefined, point =>
@@ -220,7 +220,7 @@ test.concurrent(
 
 test.concurrent(
   '[VAULT8] a device that was restored from long ago fetches before it replaces anything',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const { ana, dataDir } = await filled();
     const restored = Object.assign(await laptop(ana.secret), {
@@ -258,7 +258,7 @@ test.concurrent(
 
 test.concurrent(
   '[VAULT11] after locks the vault gets the last key, another vault in its room gets none, and the old key finds nothing',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const { ana, vault, dataDir } = await filled();
     await vault.close();
@@ -287,7 +287,7 @@ test.concurrent(
 
 test.concurrent(
   '[VAULT12] device and vault find each other again, whichever of them stops while the key changes',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     let isFull = false;
     const { ana, dataDir } = await filled(undefined, point =>

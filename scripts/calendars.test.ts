@@ -66,7 +66,7 @@ test.each([
   expect(dates.map(({ startMs }) => startMs)).toEqual(years.map(year => Date.UTC(year, 1, 29, 12)));
 });
 
-test('generated series have the dates that node-ical finds', { tags: 'rest' }, () => {
+test('generated series have the dates that node-ical finds', { tags: 'slow' }, () => {
   const stamp = (atMs: number): string => new Date(atMs).toISOString().replace(/[-:]|\.000/g, '');
   const theirs = (text: string): number[] =>
     ical

@@ -80,14 +80,14 @@ function brokenPaths(page: string, markdown: string): string[] {
   });
 }
 
-test('the checks find a missing file, heading and path', () => {
+test('the checks find a missing file, heading and path', { tags: 'rest' }, () => {
   const links = '[a](testing.md) [b](nowhere.md) [c](../README.md#peerloom) [d](../README.md#nothing)';
   expect(brokenLinks('docs/glossary.md', links)).toEqual(['nowhere.md', '../README.md#nothing']);
   const paths = '`src/crdt/text`, `src/crdt/gone`, `raft/log.ts`, `raft/gone.ts` and `gone/`.';
   expect(brokenPaths('README.md', paths)).toEqual(['src/crdt/gone', 'raft/gone.ts', 'gone/']);
 });
 
-test.each([...pages, 'NOTICE'])('%s', page => {
+test.each([...pages, 'NOTICE'])('%s', { tags: 'rest' }, page => {
   expect([...brokenLinks(page, read(page)), ...brokenPaths(page, read(page))]).toEqual([]);
 });
 

@@ -65,38 +65,42 @@ test('[MAIL24] a delta leads from any earlier list to the present one', () => {
   );
 });
 
-test('[MAIL24] a client gets only what has changed, and notices a downgrade and a loss', async () => {
-  const server = await start();
-  const token = randomBytes(32);
-  const client = new HostClient(nobleCrypto);
-  const add = () => new Uploader(server.port, token).put(randomBytes(10));
-  /** How many parts each answer has listed, and then how many the caller got. */
-  const list = async ({ url } = server) => {
-    const listed: unknown[] = [];
-    const reply = await run(
-      client.request(
-        { type: 'fetch', token, isVisit: false, wantsBytes: false, known: [] },
-        async request => {
-          const answer = await requestOf(url, request, new AbortController().signal);
-          listed.push(answer.type === 'parts' ? answer.parts.length : answer.type);
-          return answer;
-        },
-      ),
-    );
-    return [...listed, reply.type === 'parts' && reply.parts.length];
-  };
-  for (let part = 0; part < 5; part++) await add();
-  expect(await list()).toEqual([5, 5]);
-  expect(await list()).toEqual([0, 5]);
-  await add();
-  expect(await list()).toEqual([1, 6]);
-  const old = await start(await released());
-  expect(await list(old)).toEqual(['refused', 6, 6]);
-  expect(await list(old)).toEqual([6, 6]);
-  await list();
-  await rm(folderOf('host'), { recursive: true });
-  expect(await list()).toEqual([0, 0, 0]);
-});
+test(
+  '[MAIL24] a client gets only what has changed, and notices a downgrade and a loss',
+  { tags: 'rest' },
+  async () => {
+    const server = await start();
+    const token = randomBytes(32);
+    const client = new HostClient(nobleCrypto);
+    const add = () => new Uploader(server.port, token).put(randomBytes(10));
+    /** How many parts each answer has listed, and then how many the caller got. */
+    const list = async ({ url } = server) => {
+      const listed: unknown[] = [];
+      const reply = await run(
+        client.request(
+          { type: 'fetch', token, isVisit: false, wantsBytes: false, known: [] },
+          async request => {
+            const answer = await requestOf(url, request, new AbortController().signal);
+            listed.push(answer.type === 'parts' ? answer.parts.length : answer.type);
+            return answer;
+          },
+        ),
+      );
+      return [...listed, reply.type === 'parts' && reply.parts.length];
+    };
+    for (let part = 0; part < 5; part++) await add();
+    expect(await list()).toEqual([5, 5]);
+    expect(await list()).toEqual([0, 5]);
+    await add();
+    expect(await list()).toEqual([1, 6]);
+    const old = await start(await released());
+    expect(await list(old)).toEqual(['refused', 6, 6]);
+    expect(await list(old)).toEqual([6, 6]);
+    await list();
+    await rm(folderOf('host'), { recursive: true });
+    expect(await list()).toEqual([0, 0, 0]);
+  },
+);
 
 test('[MAIL25] a socket hears of the stored parts of its mailbox, and of no others', async () => {
   const { port, url } = await start();

@@ -66,7 +66,7 @@ async function served<T>(args: readonly string[], done: (url: string, said: () =
   }
 }
 
-test('what is packed is what package.json names, built, and nothing else', { tags: 'rest' }, async () => {
+test('what is packed is what package.json names, built, and nothing else', { tags: 'slow' }, async () => {
   const { stdout } = await npm(['pack', '--dry-run', '--json'], ROOT);
   const [listed] = JSON.parse(stdout) as [{ files: { path: string }[] }];
   const belongs =
@@ -183,7 +183,7 @@ describe('its API', () => {
   });
 });
 
-test('the programs of each release compile against today’s types', async () => {
+test('the programs of each release compile against today’s types', { tags: 'rest' }, async () => {
   const released = join(ROOT, 'e2e', 'released');
   const project = mkdtempSync(join(home, 'programs-'));
   for (const archive of readdirSync(released).filter(name => name.endsWith('.tar.gz'))) {
@@ -336,7 +336,7 @@ describe('its libraries', () => {
     examplesOf(page).map((code, at) => ({ name: `${page}, example ${String(at + 1)}`, code })),
   );
 
-  test('each example on their front pages compiles as it stands', { tags: 'rest' }, () => {
+  test('each example on their front pages compiles as it stands', { tags: 'slow' }, () => {
     expect(examples.length).toBeGreaterThanOrEqual(3);
     const wrong = `
       import { Document } from 'peerloom/crdt';
@@ -378,7 +378,7 @@ describe('its libraries', () => {
 
 test(
   'peerloom check fails a faulty node, and one seed writes the same file twice',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const node = join(ROOT, 'examples/coursework/starters/gossip.mjs');
     const args = ['check', node, '-w', 'broadcast', '--nemesis', 'partition', '--seed', '3'];
@@ -398,7 +398,7 @@ describeWithData('peerloom check passes Maelstrom’s own nodes', 'maelstrom', d
     ['echo.js', 'echo'],
     ['gossip.js', 'broadcast'],
     ['crdt_gset.js', 'g-set'],
-  ] as const)('%s', { tags: 'rest' }, async ([file, workload]) => {
+  ] as const)('%s', { tags: 'slow' }, async ([file, workload]) => {
     const { code, out } = await command(
       'peerloom',
       'check',

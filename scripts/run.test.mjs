@@ -12,11 +12,14 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-test.each([false, true])('a tool may work in Workers and processes of its own, tied: %s', async tied => {
-  const tool = join(folder, 'tool.mjs');
-  writeFileSync(
-    tool,
-    `import { fork } from 'node:child_process';
+test.each([false, true])(
+  'a tool may work in Workers and processes of its own, tied: %s',
+  { tags: 'rest' },
+  async tied => {
+    const tool = join(folder, 'tool.mjs');
+    writeFileSync(
+      tool,
+      `import { fork } from 'node:child_process';
        import { fileURLToPath } from 'node:url';
        import { Worker, isMainThread } from 'node:worker_threads';
        const file = fileURLToPath(import.meta.url);
@@ -26,8 +29,9 @@ test.each([false, true])('a tool may work in Workers and processes of its own, t
          new Worker(file).on('exit', worker => {
            fork(file, ['helper']).on('exit', code => (process.exitCode = worker + code));
          });`,
-  );
-  const { ok, output } = await run(tool, [], { tied });
-  expect(output).toBe('worker\nprocess\n');
-  expect(ok).toBe(true);
-});
+    );
+    const { ok, output } = await run(tool, [], { tied });
+    expect(output).toBe('worker\nprocess\n');
+    expect(ok).toBe(true);
+  },
+);

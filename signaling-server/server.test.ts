@@ -123,7 +123,7 @@ describe('relay', () => {
     expect(await b.drain()).toEqual([]);
   });
 
-  test('a peer that does not read is dropped instead of filling our memory', async () => {
+  test('a peer that does not read is dropped instead of filling our memory', { tags: 'rest' }, async () => {
     // Its neighbour may send as much as it likes: this test is about what waits, not about what
     // arrives.
     const burst = 2 ** 30;

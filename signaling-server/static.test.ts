@@ -207,32 +207,36 @@ describe('static files', () => {
   });
 });
 
-test('over TLS the page and the relay work, and the policy names wss only', async context => {
-  const files = selfSigned(folder);
-  if (files === undefined) {
-    context.skip('no openssl here to make a certificate with');
-    return;
-  }
-  const tls = { cert: readFileSync(files.cert), key: readFileSync(files.key) };
-  const server = await started({ tls });
-  expect(server.tls).toBe(true);
-  const origin = `https://127.0.0.1:${String(server.port)}`;
-  const policy = await new Promise<string>((resolve, reject) => {
-    httpsGet(origin, { ca: tls.cert, agent: false }, response => {
-      response.resume();
-      resolve(String(response.headers['content-security-policy']));
-    }).on('error', reject);
-  });
-  expect(policy).toContain(`connect-src 'self' wss://127.0.0.1:${String(server.port)};`);
-  const client = harness.client(`wss://127.0.0.1:${String(server.port)}/signal`, { ca: tls.cert, origin });
-  await new Promise(resolve => client.socket.once('open', resolve));
-  client.socket.send(encodeClientMessage({ type: 'join', v: 1, topic, peer: alice }));
-  expect(await client.next()).toEqual({ type: 'welcome', peers: [] });
-  // The TLS port refuses plain HTTP without harm.
-  await new Promise<void>(resolve => {
-    httpGet({ host: '127.0.0.1', port: server.port, agent: false }, () => resolve()).on('error', () =>
-      resolve(),
-    );
-  });
-  expect(await client.drain()).toEqual([]);
-});
+test(
+  'over TLS the page and the relay work, and the policy names wss only',
+  { tags: 'rest' },
+  async context => {
+    const files = selfSigned(folder);
+    if (files === undefined) {
+      context.skip('no openssl here to make a certificate with');
+      return;
+    }
+    const tls = { cert: readFileSync(files.cert), key: readFileSync(files.key) };
+    const server = await started({ tls });
+    expect(server.tls).toBe(true);
+    const origin = `https://127.0.0.1:${String(server.port)}`;
+    const policy = await new Promise<string>((resolve, reject) => {
+      httpsGet(origin, { ca: tls.cert, agent: false }, response => {
+        response.resume();
+        resolve(String(response.headers['content-security-policy']));
+      }).on('error', reject);
+    });
+    expect(policy).toContain(`connect-src 'self' wss://127.0.0.1:${String(server.port)};`);
+    const client = harness.client(`wss://127.0.0.1:${String(server.port)}/signal`, { ca: tls.cert, origin });
+    await new Promise(resolve => client.socket.once('open', resolve));
+    client.socket.send(encodeClientMessage({ type: 'join', v: 1, topic, peer: alice }));
+    expect(await client.next()).toEqual({ type: 'welcome', peers: [] });
+    // The TLS port refuses plain HTTP without harm.
+    await new Promise<void>(resolve => {
+      httpGet({ host: '127.0.0.1', port: server.port, agent: false }, () => resolve()).on('error', () =>
+        resolve(),
+      );
+    });
+    expect(await client.drain()).toEqual([]);
+  },
+);

@@ -85,7 +85,7 @@ describeWithData('the stories of others', 'caspaxos', () => {
 
   test(
     'every state and step of Paxos with three acceptors is that of its specification',
-    { tags: 'rest' },
+    { tags: 'slow' },
     () => {
       const file = readFileSync(join(data, 'spec-graphs', 'paxos-two-ballots-two-values.json.gz'));
       const graph = JSON.parse(gunzipSync(file).toString());

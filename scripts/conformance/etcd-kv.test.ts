@@ -37,7 +37,7 @@ describe('stories on one store', () => {
     });
   });
 
-  test('of two outcomes both may be, until an answer tells', () => {
+  test('of two outcomes both may be, until an answer tells', { tags: 'rest' }, () => {
     const both = [[put('1'), unknown] as const, [put('2'), unknown] as const];
     const list = { list: { prefix: '' } };
     const one = (value: string) => ({ values: [{ key: 'a', value, modified: 2, version: 1 }], revision: 2 });
@@ -87,7 +87,7 @@ describe('stories on one store', () => {
   });
 });
 
-test('the command tells each wrong story with its line, as one JSON object', { tags: 'rest' }, () => {
+test('the command tells each wrong story with its line, as one JSON object', { tags: 'slow' }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'etcd-kv-'));
   writeFileSync(join(folder, 'good.json'), story([put('1'), { revision: 2 }]));
   writeFileSync(join(folder, 'bad.json'), '{"log": [], "watches": [],\n"breaks": "Ordered"}');

@@ -63,7 +63,7 @@ describe('scripts', () => {
     expect(play('simple\nl1\n----\n----\nremoved all voters\n----\n----\n').difference).toBeUndefined();
   });
 
-  test('the command tells each wrong script with its line, as one JSON object', { tags: 'rest' }, () => {
+  test('the command tells each wrong script with its line, as one JSON object', { tags: 'slow' }, () => {
     const folder = mkdtempSync(join(tmpdir(), 'etcd-raft-'));
     writeFileSync(join(folder, 'good.txt'), script(setUp));
     writeFileSync(join(folder, 'bad.txt'), script(setUp, 'raft-log 1\n----\nsomething else'));

@@ -98,7 +98,7 @@ describe('npm run conformance -- histories', () => {
     },
   );
 
-  test('ends well only where every verdict is as expected, and says so to a person', { tags: 'rest' }, () => {
+  test('ends well only where every verdict is as expected, and says so to a person', { tags: 'slow' }, () => {
     const good = mkdtempSync(join(tmpdir(), 'histories-'));
     writeFileSync(join(good, 'x-bad.log'), stale);
     const { status, last } = conformance('histories', good);
@@ -110,7 +110,7 @@ describe('npm run conformance -- histories', () => {
     rmSync(good, { recursive: true });
   });
 
-  test('refuses what it does not know, and a folder without histories', { tags: 'rest' }, () => {
+  test('refuses what it does not know, and a folder without histories', { tags: 'slow' }, () => {
     expect(conformance()).toMatchObject({
       status: 1,
       stderr: expect.stringContaining('npm run conformance -- SUITE'),

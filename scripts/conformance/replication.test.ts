@@ -24,7 +24,7 @@ test('the readers of quorums tell a right case from a wrong one', () => {
 
 test(
   'with replicas 75 ms apart, only a read where the write was made sees it at once',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const delay = { exponential: { perMs: 1000 } };
     const model = { n: 3, r: 1, w: 1, write: delay, acknowledge: delay, ask: delay, answer: delay };
@@ -57,7 +57,7 @@ test('the readers of chains tell a right case from a wrong one', () => {
 
 for (const [suite, judge] of Object.entries({ quorums: judgeQuorums, chains: judgeChains }))
   describeWithData(`the published cases of ${suite}`, suite, folder => {
-    test('all pass', { tags: 'rest' }, () => {
+    test('all pass', { tags: 'slow' }, () => {
       expect(judgeFolder(suite, folder, byCase(judge)).failed).toEqual([]);
     });
   });

@@ -9,7 +9,7 @@ import { judges } from './transactions/suites.ts';
 
 for (const [suite, judge] of Object.entries(judges))
   describeWithData(suite, suite, folder => {
-    test('every file goes as expected', () => {
+    test('every file goes as expected', { tags: 'rest' }, () => {
       const { failed, passed } = judgeFolder(suite, folder, judge);
       expect(failed).toEqual([]);
       expect(passed).toBeGreaterThan(0);

@@ -17,6 +17,8 @@ beforeAll(async () => {
 afterAll(() => sim?.remove());
 
 const swarms = [...scenarios, ...runtimeScenarios].filter(({ swarm }) => swarm !== undefined);
+/** One seed takes several seconds. */
+const LONG = new Set(['locks', 'mailbox', 'packs', 'year']);
 const describe = ({ invariant, message, command }) => `${invariant}: ${message}; ${command}`;
 
 /** Runs `seeds` seeds, none of which may break an invariant. */
@@ -29,13 +31,17 @@ async function runSwarm(row, seeds, minutes = row.swarm.minutes) {
 }
 
 for (const row of swarms.filter(({ mustBreak }) => !mustBreak)) {
-  test(`${row.name}: one seed keeps every invariant`, async () => {
-    // One seed need not reach everything that a swarm must.
-    const { counts } = await runSwarm(row, 1, Math.min(row.swarm.minutes, 2));
-    expect(Math.max(...Object.values(counts))).toBeGreaterThan(0);
-  });
+  test(
+    `${row.name}: one seed keeps every invariant`,
+    { tags: LONG.has(row.name) ? 'rest' : [] },
+    async () => {
+      // One seed need not reach everything that a swarm must.
+      const { counts } = await runSwarm(row, 1, Math.min(row.swarm.minutes, 2));
+      expect(Math.max(...Object.values(counts))).toBeGreaterThan(0);
+    },
+  );
 
-  test(`${row.name}: no seed breaks an invariant`, { tags: 'rest' }, async () => {
+  test(`${row.name}: no seed breaks an invariant`, { tags: 'slow' }, async () => {
     expect(idleness(await runSwarm(row, share(row.swarm.seeds)), row)).toBeUndefined();
   });
 }

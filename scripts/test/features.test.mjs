@@ -19,7 +19,12 @@ test('every folder of the app and every entry point of the package is part of a 
 test('a feature fails if its test is gone, or has left the first tier', () => {
   const features = [['polls', 'app/documents', 'polls.test.ts votes']];
   const name = 'polls.test.ts votes are counted';
-  expect(untestedFeatures([{ name, tier: 'core' }], features)).toEqual([]);
-  for (const results of [[], [{ name, tier: 'rest' }]])
+  expect(untestedFeatures([{ name }], features)).toEqual([]);
+  for (const results of [[], [{ name: 'polls.test.ts polls close' }]])
     expect(untestedFeatures(results, features)).toMatchObject([{ state: 'failed' }]);
+});
+
+test('a folder of the app counts only for a test that runs the app’s code', () => {
+  const ofApp = FEATURES.filter(([, code]) => code.includes('app/'));
+  expect(ofApp.filter(([, , name]) => !/^(?:e2e|src\/app)\//.test(name))).toEqual([]);
 });

@@ -224,7 +224,7 @@ test('two processes on one folder serve the same mailboxes, and learn of each ot
 
 test(
   '[MAIL2] every acknowledged part survives kill -9 in the middle of uploads',
-  { tags: 'rest', timeout: 120_000 },
+  { tags: 'slow', timeout: 120_000 },
   async () => {
     const port = await freePort();
     const server = await startServer([...main, '--mailboxes', folder], port);

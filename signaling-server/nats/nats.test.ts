@@ -157,7 +157,7 @@ describe('rooms across processes', () => {
     expect(two.metrics.get('framesDropped', 'room')).toBe(1);
   });
 
-  test('a receiver that does not read holds up no other room', async () => {
+  test('a receiver that does not read holds up no other room', { tags: 'rest' }, async () => {
     const { one, two } = await cluster({ frameBytesBurst: 2 ** 29 });
     const [[slowA, slowB], [a, b]] = [await pair(one, two), await pair(one, two, '22'.repeat(32))];
     slowB.socket.pause();
@@ -207,7 +207,7 @@ describe('rooms across processes', () => {
 describe('when NATS is away', () => {
   beforeEach(needsNats);
 
-  test('rooms of one process go on, and what was missed is made up for', async () => {
+  test('rooms of one process go on, and what was missed is made up for', { tags: 'rest' }, async () => {
     const { nats, one, two } = await cluster();
     const [a, b] = await pair(one, two);
     const yWebrtc = await TopicSocket.subscribed(one, ['a']);

@@ -7,6 +7,7 @@ import { setOfflineSignUp } from './held-tickets.ts';
 
 test.each([false, true])(
   'an hour that two people add and book is confirmed once, before the sheets sync (pooled: %s)',
+  { tags: 'rest' },
   async isPooled => {
     const { ana, bo, cleo, pass, meet, outcomes } = await club();
     bo.add(9, 1, isPooled);
@@ -31,7 +32,7 @@ test('undecided requests for duplicates show under one slot', async () => {
   expect(ana.sheet.wishes.filter(({ resource }) => resource === ana.slot(9).resource)).toHaveLength(3);
 });
 
-test('a moved booking takes its new hour, and frees the old one', async () => {
+test('a moved booking takes its new hour, and frees the old one', { tags: 'rest' }, async () => {
   const { ana, bo, pass, meet, outcomes } = await club();
   ana.add(9);
   const moved = ana.book(9);
@@ -48,7 +49,7 @@ test('a moved booking takes its new hour, and frees the old one', async () => {
   expect(outcomes(moved, late, fresh)).toEqual(['confirmed', 'taken', 'confirmed']);
 });
 
-test('a slot that is moved onto a booked hour shares its place', async () => {
+test('a slot that is moved onto a booked hour shares its place', { tags: 'rest' }, async () => {
   const { ana, bo, pass, meet, outcomes } = await club();
   ana.add(9);
   meet();
@@ -74,33 +75,41 @@ test('an hour can be added and booked again after its slot was deleted', async (
   expect(outcomes(name)).toEqual(['confirmed']);
 });
 
-test('an unused claim of a slot that never arrives is taken over after a minute', async () => {
-  const { ana, bo, pass, outcomes } = await club();
-  bo.add(9, 2);
-  pass();
-  bo.desk.close();
-  bo.tab.kill();
-  ana.add(9);
-  const name = ana.book(9);
-  pass(50_000);
-  expect(outcomes(name)).toEqual(['undecided']);
-  pass(20_000);
-  expect(outcomes(name)).toEqual(['confirmed']);
-});
+test(
+  'an unused claim of a slot that never arrives is taken over after a minute',
+  { tags: 'rest' },
+  async () => {
+    const { ana, bo, pass, outcomes } = await club();
+    bo.add(9, 2);
+    pass();
+    bo.desk.close();
+    bo.tab.kill();
+    ana.add(9);
+    const name = ana.book(9);
+    pass(50_000);
+    expect(outcomes(name)).toEqual(['undecided']);
+    pass(20_000);
+    expect(outcomes(name)).toEqual(['confirmed']);
+  },
+);
 
-test('tickets are kept in hand of one duplicate only, which gets the larger number of places', async () => {
-  const { ana, bo, pass, meet } = await club();
-  ana.add(9, 40);
-  pass();
-  bo.add(9, 50);
-  const resources = [ana, bo].map(member => member.slot(9).resource);
-  pass();
-  meet();
-  expect(resources.map(resource => ana.tab.client.owners(resource).size > 0)).toEqual([true, false]);
-  bo.book(9);
-  meet();
-  expect(ana.sheet.bookables).toMatchObject([{ resource: resources[0], places: 50 }]);
-});
+test(
+  'tickets are kept in hand of one duplicate only, which gets the larger number of places',
+  { tags: 'rest' },
+  async () => {
+    const { ana, bo, pass, meet } = await club();
+    ana.add(9, 40);
+    pass();
+    bo.add(9, 50);
+    const resources = [ana, bo].map(member => member.slot(9).resource);
+    pass();
+    meet();
+    expect(resources.map(resource => ana.tab.client.owners(resource).size > 0)).toEqual([true, false]);
+    bo.book(9);
+    meet();
+    expect(ana.sheet.bookables).toMatchObject([{ resource: resources[0], places: 50 }]);
+  },
+);
 
 test('duplicates that an older version has both confirmed show their clash until one is cancelled', async () => {
   const { ana, bo, pass, meet } = await club();
@@ -121,6 +130,7 @@ test('duplicates that an older version has both confirmed show their clash until
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8])(
   'in any order of adding, booking and syncing, an hour has one set of places (seed %i)',
+  { tags: 'rest' },
   async seed => {
     const { all, ana, pass, meet, outcomes } = await club();
     const random = new SeededRandom(seed);
@@ -148,6 +158,7 @@ test.each([
   [40, true],
 ])(
   'a booked slot that is cut from %i places to 3 confirms 3, however many ask at once; offline sign-up: %s',
+  { tags: 'rest' },
   async (places, isOn) => {
     const { all, ana, meet, pass, outcomes } = await club();
     ana.edit(document => setOfflineSignUp(document, isOn));

@@ -75,26 +75,30 @@ test('[BOOK4] turning offline sign-up off returns all tickets, so an absent devi
   expect(outcomes(...names)).toEqual([...times(24, () => 'confirmed'), 'taken']);
 });
 
-test('[BOOK4] of two who ask for the last free place, one waits until an absent device’s tickets are released', async () => {
-  const { ana, bo, cleo, pass, meet, outcomes } = await concert();
-  const { resource } = cleo.slot(hour);
-  const held = [...ana.tab.client.owners(resource).values()].filter(name =>
-    name.startsWith(cleo.tab.deviceId),
-  );
-  cleo.desk.close();
-  cleo.tab.kill();
-  times(23 - held.length, () => ana.book(hour));
-  meet();
-  meet();
-  const names = [ana.book(hour, true), bo.book(hour, true)];
-  pass(30_000);
-  meet();
-  expect(outcomes(...names).sort()).toEqual(['confirmed', 'undecided']);
-  const ofProgram = ana.book(hour);
-  pass();
-  expect(outcomes(ofProgram)).toEqual(['taken']);
-  // A name that the sheet has a request for is a booking, and is never released.
-  ana.edit(document => releaseTickets(document, [...held, ...names]));
-  meet();
-  expect(outcomes(...names)).toEqual(['confirmed', 'confirmed']);
-});
+test(
+  '[BOOK4] of two who ask for the last free place, one waits until an absent device’s tickets are released',
+  { tags: 'rest' },
+  async () => {
+    const { ana, bo, cleo, pass, meet, outcomes } = await concert();
+    const { resource } = cleo.slot(hour);
+    const held = [...ana.tab.client.owners(resource).values()].filter(name =>
+      name.startsWith(cleo.tab.deviceId),
+    );
+    cleo.desk.close();
+    cleo.tab.kill();
+    times(23 - held.length, () => ana.book(hour));
+    meet();
+    meet();
+    const names = [ana.book(hour, true), bo.book(hour, true)];
+    pass(30_000);
+    meet();
+    expect(outcomes(...names).sort()).toEqual(['confirmed', 'undecided']);
+    const ofProgram = ana.book(hour);
+    pass();
+    expect(outcomes(ofProgram)).toEqual(['taken']);
+    // A name that the sheet has a request for is a booking, and is never released.
+    ana.edit(document => releaseTickets(document, [...held, ...names]));
+    meet();
+    expect(outcomes(...names)).toEqual(['confirmed', 'confirmed']);
+  },
+);

@@ -172,7 +172,7 @@ class Member {
 
 const trioOf = (club: Club) => club.members as readonly [Member, Member, Member];
 
-test('of two who want the same slots in opposite order, one gets both', () => {
+test('of two who want the same slots in opposite order, one gets both', { tags: 'rest' }, () => {
   const winners = new Set<string | undefined>();
   for (let seed = 0; seed < 30; seed++) {
     const club = new Club(seed);

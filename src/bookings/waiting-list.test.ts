@@ -158,30 +158,34 @@ test('nobody moves up into a slot that is over', () => {
   expect(waiting()).toEqual(['Cleo']);
 });
 
-test('in any order of events nobody is booked twice, and no place stays free while someone waits', () => {
-  const step = fc.tuple(fc.constantFrom('wait', 'promote', 'submit', 'cancel', 'meet'), fc.boolean());
-  fc.assert(
-    fc.property(fc.array(step, { minLength: 8, maxLength: 25 }), steps => {
-      const { ana, bo, meet, offer, wait, promote, submit, owners, waiting, run, group, sheet } = club(2);
-      offer();
-      meet();
-      for (const [at, [what, isAna]] of steps.entries()) {
-        const session = isAna ? ana : bo;
-        const owner = sheet(session).wishes.find(({ name }) => group.wish(name)?.type === 'confirmed');
-        if (what === 'wait') wait(session, String(at));
-        else if (what !== 'cancel') ({ promote, submit, meet })[what](session);
-        else if (owner) run(session, document => withdrawWish(document, owner.name));
-      }
-      for (const settle of [meet, submit, promote, submit, promote, submit]) settle(ana);
-      const granted = sheet(ana).wishes.filter(({ name }) =>
-        /confirmed|cancelled/.test(group.wish(name)?.type ?? ''),
-      );
-      expect(new Set(granted.map(({ who }) => who)).size).toBe(granted.length);
-      expect(owners().length === 2 || waiting().length === 0).toBe(true);
-    }),
-    { numRuns: 12 },
-  );
-});
+test(
+  'in any order of events nobody is booked twice, and no place stays free while someone waits',
+  { tags: 'rest' },
+  () => {
+    const step = fc.tuple(fc.constantFrom('wait', 'promote', 'submit', 'cancel', 'meet'), fc.boolean());
+    fc.assert(
+      fc.property(fc.array(step, { minLength: 8, maxLength: 25 }), steps => {
+        const { ana, bo, meet, offer, wait, promote, submit, owners, waiting, run, group, sheet } = club(2);
+        offer();
+        meet();
+        for (const [at, [what, isAna]] of steps.entries()) {
+          const session = isAna ? ana : bo;
+          const owner = sheet(session).wishes.find(({ name }) => group.wish(name)?.type === 'confirmed');
+          if (what === 'wait') wait(session, String(at));
+          else if (what !== 'cancel') ({ promote, submit, meet })[what](session);
+          else if (owner) run(session, document => withdrawWish(document, owner.name));
+        }
+        for (const settle of [meet, submit, promote, submit, promote, submit]) settle(ana);
+        const granted = sheet(ana).wishes.filter(({ name }) =>
+          /confirmed|cancelled/.test(group.wish(name)?.type ?? ''),
+        );
+        expect(new Set(granted.map(({ who }) => who)).size).toBe(granted.length);
+        expect(owners().length === 2 || waiting().length === 0).toBe(true);
+      }),
+      { numRuns: 12 },
+    );
+  },
+);
 
 test('a series is pooled near the limit, and said to be over it where that cannot help', () => {
   expect([
@@ -193,27 +197,31 @@ test('a series is pooled near the limit, and said to be over it where that canno
   ]).toEqual(['plain', 'pooled', 'plain', 'over', 'over']);
 });
 
-test('more pooled slots than the group has resources are all booked, by what older versions submit', () => {
-  const { ana, values, sheet, submit, group, run } = club();
-  const count = resourcesMax + 76;
-  for (const edit of slotEdits(hours(count), 1, true)) values(ana).transact(edit);
-  for (const [at, bookable] of sheet(ana).bookables.entries())
-    run(ana, document =>
-      addWish(document, {
-        deviceId: ana.deviceId,
-        who: 'Ana',
-        colour: 1,
-        bookable,
-        place: 1,
-        random: Uint8Array.of(at >> 8, at, 0, 0, 0, 0, 0, 0),
-      }),
-    );
-  submit(ana);
-  expect(
-    sheet(ana).bookables.filter(one => confirmedOf(group, one, () => undefined).size === 1),
-  ).toHaveLength(count);
-  expect(resourcesIn(values(ana).document)).toBe(3);
-});
+test(
+  'more pooled slots than the group has resources are all booked, by what older versions submit',
+  { tags: 'rest' },
+  () => {
+    const { ana, values, sheet, submit, group, run } = club();
+    const count = resourcesMax + 76;
+    for (const edit of slotEdits(hours(count), 1, true)) values(ana).transact(edit);
+    for (const [at, bookable] of sheet(ana).bookables.entries())
+      run(ana, document =>
+        addWish(document, {
+          deviceId: ana.deviceId,
+          who: 'Ana',
+          colour: 1,
+          bookable,
+          place: 1,
+          random: Uint8Array.of(at >> 8, at, 0, 0, 0, 0, 0, 0),
+        }),
+      );
+    submit(ana);
+    expect(
+      sheet(ana).bookables.filter(one => confirmedOf(group, one, () => undefined).size === 1),
+    ).toHaveLength(count);
+    expect(resourcesIn(values(ana).document)).toBe(3);
+  },
+);
 
 test('a pooled slot and the seat that an older version shows for it are one place, also after a restore', () => {
   const { ana, values, sheet, submit, book, owners, run } = club();

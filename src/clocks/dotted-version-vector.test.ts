@@ -83,33 +83,41 @@ function play(plan: readonly Step[]) {
   return { replicas, writes };
 }
 
-test('[CLK3] one write descends from another exactly when it was made with that in view', () => {
-  fc.assert(
-    fc.property(steps, plan => {
-      const { writes } = play(plan);
-      for (const a of writes) {
-        expect(contains(a.vector.context, a.vector.dot)).toBe(false);
-        for (const b of writes) {
-          expect(descends(a.vector, b.vector)).toBe(a === b || a.history.has(b));
-          expect(concurrent(a.vector, b.vector)).toBe(a !== b && !a.history.has(b) && !b.history.has(a));
+test(
+  '[CLK3] one write descends from another exactly when it was made with that in view',
+  { tags: 'rest' },
+  () => {
+    fc.assert(
+      fc.property(steps, plan => {
+        const { writes } = play(plan);
+        for (const a of writes) {
+          expect(contains(a.vector.context, a.vector.dot)).toBe(false);
+          for (const b of writes) {
+            expect(descends(a.vector, b.vector)).toBe(a === b || a.history.has(b));
+            expect(concurrent(a.vector, b.vector)).toBe(a !== b && !a.history.has(b) && !b.history.has(a));
+          }
         }
-      }
-    }),
-  );
-});
+      }),
+    );
+  },
+);
 
-test('[CLK4] the siblings are the writes that no known write has seen, however they came', () => {
-  fc.assert(
-    fc.property(steps, plan => {
-      const { replicas, writes } = play(plan);
-      for (const { set, heard } of replicas) {
-        const standing = [...heard].filter(write => ![...heard].some(other => other.history.has(write)));
-        expect(new Set(set.siblings().map(({ value }) => value))).toEqual(new Set(standing));
-        for (const write of writes) expect(contains(set.context, write.vector.dot)).toBe(heard.has(write));
-      }
-    }),
-  );
-});
+test(
+  '[CLK4] the siblings are the writes that no known write has seen, however they came',
+  { tags: 'rest' },
+  () => {
+    fc.assert(
+      fc.property(steps, plan => {
+        const { replicas, writes } = play(plan);
+        for (const { set, heard } of replicas) {
+          const standing = [...heard].filter(write => ![...heard].some(other => other.history.has(write)));
+          expect(new Set(set.siblings().map(({ value }) => value))).toEqual(new Set(standing));
+          for (const write of writes) expect(contains(set.context, write.vector.dot)).toBe(heard.has(write));
+        }
+      }),
+    );
+  },
+);
 
 test('[CLK5] joining is commutative, associative and idempotent', () => {
   fc.assert(

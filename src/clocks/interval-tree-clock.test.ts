@@ -32,13 +32,19 @@ const histories = fc.array(step, { maxLength: 50, size: 'max' }).map(steps => {
   return { living, all: [...all] };
 });
 
-test('[CLK12] one stamp is at most another exactly if the other has seen all its events', () => {
-  fc.assert(
-    fc.property(histories, ({ all }) =>
-      all.every(a => all.every(b => a.stamp.leq(b.stamp) === [...a.seen].every(event => b.seen.has(event)))),
-    ),
-  );
-});
+test(
+  '[CLK12] one stamp is at most another exactly if the other has seen all its events',
+  { tags: 'rest' },
+  () => {
+    fc.assert(
+      fc.property(histories, ({ all }) =>
+        all.every(a =>
+          all.every(b => a.stamp.leq(b.stamp) === [...a.seen].every(event => b.seen.has(event))),
+        ),
+      ),
+    );
+  },
+);
 
 test('[CLK13] the shares of the living are disjoint and add up to the whole, and join undoes fork', () => {
   fc.assert(
@@ -54,7 +60,7 @@ test('[CLK13] the shares of the living are disjoint and add up to the whole, and
   expect(() => new IntervalTreeClock().peek().event()).toThrow('without a share');
 });
 
-test('[CLK14] stamps survive their encoding, and no other bytes decode to them', () => {
+test('[CLK14] stamps survive their encoding, and no other bytes decode to them', { tags: 'rest' }, () => {
   fc.assert(
     fc.property(histories, fc.nat(), ({ all }, flip) => {
       for (const { stamp } of all) {

@@ -75,7 +75,7 @@ describe('laws', () => {
 });
 
 describe('bytes', () => {
-  test('a clock has one encoding, whatever the order of its entries', () => {
+  test('a clock has one encoding, whatever the order of its entries', { tags: 'rest' }, () => {
     fc.assert(
       fc.property(clocks, clock => {
         const bytes = encoded(clock);

@@ -1,6 +1,8 @@
 /**
  * Four processes with real disks and WebRTC run all protocols side by side, under SIGKILL and
  * partitions. Each history is then checked against its protocol's guarantee.
+ *
+ * @module-tag rest
  */
 import { fork, type ChildProcess } from 'node:child_process';
 import { once, setMaxListeners } from 'node:events';

@@ -26,14 +26,18 @@ describe('the assignments', { tags: 'rest' }, () => {
     ['gossip', '-w broadcast --availability total', /Lost message/, 3],
     ['counter', '-w pn-counter --availability total', /Wrong count: .* is 0, but .* sum to -\d/, 4],
     ['register', '-w lin-kv --availability 0.6', /Not linearizable: .* on key \d/, 30],
-  ])('%s: the starter fails and the solution passes', async (name, flags, explanation, messagesMax) => {
-    expect((await run(example(`starters/${name}`), `${flags} --nemesis partition`)).text).toMatch(
-      explanation,
-    );
-    const solved = await run(example(`solutions/${name}`), `${flags} --nemesis partition`);
-    expect(solved.text).toMatch(/^PASSED.*20 seeds/);
-    expect(solved.messagesPerOperation.servers).toBeLessThan(messagesMax);
-  });
+  ])(
+    '%s: the starter fails and the solution passes',
+    { tags: 'slow' },
+    async (name, flags, explanation, messagesMax) => {
+      expect((await run(example(`starters/${name}`), `${flags} --nemesis partition`)).text).toMatch(
+        explanation,
+      );
+      const solved = await run(example(`solutions/${name}`), `${flags} --nemesis partition`);
+      expect(solved.text).toMatch(/^PASSED.*20 seeds/);
+      expect(solved.messagesPerOperation.servers).toBeLessThan(messagesMax);
+    },
+  );
 });
 
 const proxyTo = (service: string, answer = 'reply'): string =>
@@ -82,7 +86,7 @@ test.each([
   ['a wrong in_reply_to', 'echo', `on('echo', (_, to) => new Promise(() => send(to, { in_reply_to: 1 })));`, /had msg_id 101, but n\d replied with 1 /],
   ['a flood between nodes', 'echo --message-limit 300', `on('echo', () => new Promise(() => send(node.peers[0], { type: 'echo' })));`, /Flood: n\d sent more than 300/],
   ['a flood in one step', 'echo --message-limit 300', `on('echo', () => { for (;;) send('n0', {}); });`, /Flood/],
-])('%s fails %s, and is explained', async (_, workload, code, explanation) => {
+])('%s fails %s, and is explained', { tags: 'rest' }, async (_, workload, code, explanation) => {
   const { verdict, text } = await run(nodeOf(code), `${small} -w ${workload}`);
   expect(text).toMatch(explanation);
   expect(verdict).toBe('failed');
@@ -116,7 +120,7 @@ test('latency applies between servers, and is reported with the messages', async
 
 test.for(['for (;;);', 'for (;;) await null;'])(
   '%s is stopped, and the run is recorded',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async loop => {
     const report = await run(nodeOf(`on('echo', async () => { ${loop} });`), '-w echo');
     expect(report.text).toMatch(/^FAILED[^]*Endless loop[^]*stuck while handling .*Please echo/);

@@ -32,7 +32,7 @@ test.each([
   ['error 20', 'lin-kv --availability total', proxy(), /fewer than --availability/],
   ['refusing a second topology', 'broadcast --concurrency 2', `let n = 0; const messages = []; on('topology', () => n++ && error(10)); on('broadcast', ({ message }) => void messages.push(message)); on('read', () => ({ messages }));`, /did not acknowledge topology/],
   ['creating a key of lww-kv by cas', 'echo', `on('echo', async ({ echo }) => (await call('lww-kv', { type: 'cas', key: echo, create_if_not_exists: true })).code ? error(11) : { echo });`, /not one echo/],
-])('%s fails only after a leading test', async (_, workload, code, explanation) => {
+])('%s fails only after a leading test', { tags: 'rest' }, async (_, workload, code, explanation) => {
   const flags = `--node-count 1 --time-limit 3 --seed 1 -w ${workload}`;
   expect((await run(nodeOf(code), flags)).text).toMatch(/^PASSED/);
   expect((await run(['test', nodeOf(code)], flags)).text).toMatch(explanation);
@@ -81,7 +81,7 @@ test.for(challenges)(
   },
 );
 
-test('the hub meets the targets of challenges 3d and 3e', { tags: 'rest' }, async () => {
+test('the hub meets the targets of challenges 3d and 3e', { tags: 'slow' }, async () => {
   const report = await run(['test', solution('hub')], `${challenges[5][2]} --seed 1`);
   expect(report.verdict).toBe('passed');
   expect(report.messagesPerOperation.servers).toBeLessThan(20);

@@ -72,7 +72,7 @@ test('an event leads to what can be reached from it, and to nothing else', () =>
   );
 });
 
-test('what an event led to was led to by that event', () => {
+test('what an event led to was led to by that event', { tags: 'rest' }, () => {
   fc.assert(
     fc.property(recordings, recording => {
       const finder = new CauseFinder(recording);

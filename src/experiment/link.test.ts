@@ -37,7 +37,7 @@ test('only a link with a protocol has version 2, so that released Labs open all 
   }
 });
 
-test('who opens a link has the same experiment, at the same moment', () => {
+test('who opens a link has the same experiment, at the same moment', { tags: 'rest' }, () => {
   fc.assert(
     fc.property(moments, ([experiment, atMs]) => {
       expect(openLink(linkTo({ experiment, atMs, hash }))).toEqual({

@@ -114,26 +114,29 @@ test('[GUEST7] guests get every ticket, also one that is cancelled in the same r
   ),
 );
 
-test('[GUEST5] writers that take in different revisions while apart end with the later one', rest, () =>
-  withLink(pollId, async ({ ana, bo, world, pia, settle }) => {
-    ana.mailbox.setOn(false);
-    await visit(world, bo);
-    await sayYes(pia, 0);
-    await visit(world, ana);
-    await visit(world, ana);
-    await sayYes(pia, 1, 'Pia B');
-    await visit(world, bo);
-    expect([votersOn(ana), votersOn(bo)]).toEqual([
-      ['Pia (guest)', '', ''],
-      ['', 'Pia B (guest)', ''],
-    ]);
-    await Promise.all([ana.visit(), bo.visit()]);
-    await settle();
-    for (const member of [ana, bo]) expect(votersOn(member)).toEqual(['', 'Pia B (guest)', '']);
-    const written = ana.runtime.replica.delivered.length;
-    await settle();
-    expect(ana.runtime.replica.delivered.length).toBe(written);
-  }),
+test(
+  '[GUEST5] writers that take in different revisions while apart end with the later one',
+  { tags: 'slow' },
+  () =>
+    withLink(pollId, async ({ ana, bo, world, pia, settle }) => {
+      ana.mailbox.setOn(false);
+      await visit(world, bo);
+      await sayYes(pia, 0);
+      await visit(world, ana);
+      await visit(world, ana);
+      await sayYes(pia, 1, 'Pia B');
+      await visit(world, bo);
+      expect([votersOn(ana), votersOn(bo)]).toEqual([
+        ['Pia (guest)', '', ''],
+        ['', 'Pia B (guest)', ''],
+      ]);
+      await Promise.all([ana.visit(), bo.visit()]);
+      await settle();
+      for (const member of [ana, bo]) expect(votersOn(member)).toEqual(['', 'Pia B (guest)', '']);
+      const written = ana.runtime.replica.delivered.length;
+      await settle();
+      expect(ana.runtime.replica.delivered.length).toBe(written);
+    }),
 );
 
 test(
@@ -249,7 +252,7 @@ test('[GUEST3] turning on reading keeps the link, and its key goes to writers on
 
 test(
   '[GUEST12] erasing reaches published pages, keys, and removed and replaced names, also if the host is down',
-  rest,
+  { tags: 'slow' },
   () =>
     withLink(shiftsId, async ({ ana, bo, eli, world, pia, settle }) => {
       const page = { title: 'Plan', nodes: ['wordOfPage'], atMs: 1, hash: '' };
@@ -290,36 +293,41 @@ test(
     }),
 );
 
-test('[GUEST13] a full poll of dates fits with all names, and beyond the limits guests are told', rest, () =>
-  withLink(pollId, async ({ ana, world, pia, settle }) => {
-    const add = (count: number) =>
-      valuesOf(ana).transact(document => {
-        for (let n = 0; n < count; n++) addAnswer(document, `Day ${String(n)}`);
-      });
-    add(guestLimits.pollAnswers - 3);
-    const link = await linkTo(ana, pollId, { showsNames: true });
-    let last = pia;
-    for (let n = 0; n <= guestLimits.guests; n++) {
-      last = await openAsGuest(world, link);
-      const name = Buffer.from(world.system.randomBytes(15)).toString('base64');
-      await last.reply(
-        name,
-        Object.fromEntries(itemsOf(last).map(id => [id, (['y', 'm', 'n'] as const)[world.random.below(3)]!])),
-      );
-    }
-    await settle(last);
-    expect(readGuests(valuesOf(ana).document)).toHaveLength(guestLimits.guests);
-    expect([last.delivery, last.view?.isFull, last.view?.content.kind]).toEqual(['sent', true, 'poll']);
-    add(1);
-    await ana.guests.sync();
-    await pia.refresh();
-    expect([pia.view?.content, await ana.guests.create(pollId)]).toEqual([{ kind: 'paused' }, 'too-large']);
-  }),
+test(
+  '[GUEST13] a full poll of dates fits with all names, and beyond the limits guests are told',
+  { tags: 'slow' },
+  () =>
+    withLink(pollId, async ({ ana, world, pia, settle }) => {
+      const add = (count: number) =>
+        valuesOf(ana).transact(document => {
+          for (let n = 0; n < count; n++) addAnswer(document, `Day ${String(n)}`);
+        });
+      add(guestLimits.pollAnswers - 3);
+      const link = await linkTo(ana, pollId, { showsNames: true });
+      let last = pia;
+      for (let n = 0; n <= guestLimits.guests; n++) {
+        last = await openAsGuest(world, link);
+        const name = Buffer.from(world.system.randomBytes(15)).toString('base64');
+        await last.reply(
+          name,
+          Object.fromEntries(
+            itemsOf(last).map(id => [id, (['y', 'm', 'n'] as const)[world.random.below(3)]!]),
+          ),
+        );
+      }
+      await settle(last);
+      expect(readGuests(valuesOf(ana).document)).toHaveLength(guestLimits.guests);
+      expect([last.delivery, last.view?.isFull, last.view?.content.kind]).toEqual(['sent', true, 'poll']);
+      add(1);
+      await ana.guests.sync();
+      await pia.refresh();
+      expect([pia.view?.content, await ana.guests.create(pollId)]).toEqual([{ kind: 'paused' }, 'too-large']);
+    }),
 );
 
 test(
   '[GUEST12] an absent writer that took a removed answer in, or published a page, brings neither back',
-  rest,
+  { tags: 'slow' },
   () =>
     withLink(shiftsId, async ({ ana, bo, world, pia, settle }) => {
       const page = { title: 'Plan', nodes: ['Draft'], atMs: 1, hash: '' };
@@ -354,49 +362,57 @@ test(
 
 const selfOf = ({ name, runtime }: Member) => ({ deviceId: runtime.replica.deviceId, name, colour: 1 });
 
-test('[GUEST14] one browser answers for two, a second joins only by the personal link, and equal names stay apart', () =>
-  withLink(pollId, async ({ ana, world, link, settle }) => {
-    const storage = new Map<string, string>();
-    const phone = await openAsGuest(world, `${link}).`, storage);
-    await sayYes(phone, 0, 'Mia');
-    expect([phone.isOtherName(' mia'), phone.isOtherName('Tom')]).toEqual([false, true]);
-    phone.person = phone.newPerson();
-    world.host.isDown = true;
-    await sayYes(phone, 1, 'Tom');
-    world.host.isDown = false;
-    const reloaded = await openAsGuest(world, link, storage);
-    expect(reloaded.people.map(({ answer, delivery }) => `${answer.name} ${delivery}`)).toEqual([
-      'Mia sent',
-      'Tom sent',
-    ]);
-    await sayYes(await openAsGuest(world, phone.personalFragment), 2, 'Tom');
-    await sayYes(await openAsGuest(world, link), 1, 'Mia');
-    await settle();
-    expect(votersOn(ana)).toEqual(['Mia (guest)', 'Mia (guest)', 'Tom (guest)']);
-    expect(sharedNames(readGuests(valuesOf(ana).document), ['Ana', 'tom'])).toEqual(['Tom', 'Mia']);
-  }));
+test(
+  '[GUEST14] one browser answers for two, a second joins only by the personal link, and equal names stay apart',
+  rest,
+  () =>
+    withLink(pollId, async ({ ana, world, link, settle }) => {
+      const storage = new Map<string, string>();
+      const phone = await openAsGuest(world, `${link}).`, storage);
+      await sayYes(phone, 0, 'Mia');
+      expect([phone.isOtherName(' mia'), phone.isOtherName('Tom')]).toEqual([false, true]);
+      phone.person = phone.newPerson();
+      world.host.isDown = true;
+      await sayYes(phone, 1, 'Tom');
+      world.host.isDown = false;
+      const reloaded = await openAsGuest(world, link, storage);
+      expect(reloaded.people.map(({ answer, delivery }) => `${answer.name} ${delivery}`)).toEqual([
+        'Mia sent',
+        'Tom sent',
+      ]);
+      await sayYes(await openAsGuest(world, phone.personalFragment), 2, 'Tom');
+      await sayYes(await openAsGuest(world, link), 1, 'Mia');
+      await settle();
+      expect(votersOn(ana)).toEqual(['Mia (guest)', 'Mia (guest)', 'Tom (guest)']);
+      expect(sharedNames(readGuests(valuesOf(ana).document), ['Ana', 'tom'])).toEqual(['Tom', 'Mia']);
+    }),
+);
 
-test('[GUEST15] with nobody online, requests keep their places and show to others until they are cancelled', () =>
-  withLink(shiftsId, async ({ ana, world, link, pia, settle }) => {
-    await ana.runtime.close();
-    const quin = await openAsGuest(world, link);
-    const waiting = async () => {
-      const sue = await openAsGuest(world, link);
-      return itemsOf(sue).map(item => sue.waitingFor(item).length);
-    };
-    await book(pia, 0);
-    await book(quin, 0, 'Quin');
-    await book(pia, 1);
-    expect(await waiting()).toEqual([2, 1, 0]);
-    await pia.cancel('Pia', pia.requests[1]!);
-    expect(await waiting()).toEqual([2, 0, 0]);
-    await ana.visit();
-    await settle(quin);
-    expect([statesOf(pia, quin), await waiting()]).toEqual([
-      ['confirmed', 'taken'],
-      [0, 0, 0],
-    ]);
-  }));
+test(
+  '[GUEST15] with nobody online, requests keep their places and show to others until they are cancelled',
+  rest,
+  () =>
+    withLink(shiftsId, async ({ ana, world, link, pia, settle }) => {
+      await ana.runtime.close();
+      const quin = await openAsGuest(world, link);
+      const waiting = async () => {
+        const sue = await openAsGuest(world, link);
+        return itemsOf(sue).map(item => sue.waitingFor(item).length);
+      };
+      await book(pia, 0);
+      await book(quin, 0, 'Quin');
+      await book(pia, 1);
+      expect(await waiting()).toEqual([2, 1, 0]);
+      await pia.cancel('Pia', pia.requests[1]!);
+      expect(await waiting()).toEqual([2, 0, 0]);
+      await ana.visit();
+      await settle(quin);
+      expect([statesOf(pia, quin), await waiting()]).toEqual([
+        ['confirmed', 'taken'],
+        [0, 0, 0],
+      ]);
+    }),
+);
 
 test(
   '[GUEST15] a request without an entry in the queue, as from 1.1, counts by the inbox’s order',
@@ -417,17 +433,21 @@ test(
     }),
 );
 
-test('[GUEST7] with the decider online on a line of 100 ms, a guest is confirmed within three virtual seconds', () =>
-  withLink(shiftsId, async ({ ana, world, pia }) => {
-    ana.line = { ...ana.line, delayMs: 50 };
-    await world.sleep(5000);
-    await book(pia, 0);
-    await world.sleep(3000);
-    await pia.refresh();
-    expect(statesOf(pia)).toEqual(['confirmed']);
-  }));
+test(
+  '[GUEST7] with the decider online on a line of 100 ms, a guest is confirmed within three virtual seconds',
+  rest,
+  () =>
+    withLink(shiftsId, async ({ ana, world, pia }) => {
+      ana.line = { ...ana.line, delayMs: 50 };
+      await world.sleep(5000);
+      await book(pia, 0);
+      await world.sleep(3000);
+      await pia.refresh();
+      expect(statesOf(pia)).toEqual(['confirmed']);
+    }),
+);
 
-test('[GUEST6] an answer that comes just before the closed view counts, and is marked late', () =>
+test('[GUEST6] an answer that comes just before the closed view counts, and is marked late', rest, () =>
   withLink(pollId, async ({ ana, world, pia, settle }) => {
     const directory = new Directory();
     valuesOf(ana).transact(document => void setClosed(selfOf(ana), true, directory)(document));
@@ -442,7 +462,8 @@ test('[GUEST6] an answer that comes just before the closed view counts, and is m
       pia.delivery,
       readClosing(document, readRespondents(document, directory), directory)?.late,
     ]).toEqual(['received', ['Pia (guest)']]);
-  }));
+  }),
+);
 
 test(
   '[GUEST16] a receipt names the choices that were renamed or deleted, until its guest answers again',
@@ -469,7 +490,7 @@ test(
     }),
 );
 
-test('[GUEST1] no view holds a link that opens a space, however it is wrapped or cut', () =>
+test('[GUEST1] no view holds a link that opens a space, however it is wrapped or cut', rest, () =>
   withLink(pollId, async ({ ana, world, link }) => {
     const invitation = `https://club.test/s${ana.runtime.locks.shareLink()}`;
     const secret = invitation.split('#')[1]!;
@@ -494,7 +515,8 @@ test('[GUEST1] no view holds a link that opens a space, however it is wrapped or
       const view = JSON.stringify((await openAsGuest(world, fragment)).view);
       expect([secret.slice(4, 14), ...harmless].filter(text => view.includes(text))).toEqual(harmless);
     }
-  }));
+  }),
+);
 
 test('[GUEST3] a recovered device publishes in a locked space that has no other writer', rest, () =>
   inClub(async ({ ana }, world) => {

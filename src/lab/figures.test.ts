@@ -54,11 +54,15 @@ test('of a play in which nothing was asked there are no moments', () => {
   );
 });
 
-test('without a leader nothing is sent while nobody asks, and Tendermint needs most', () => {
-  const messagesOf = (engine: 'raft' | 'tendermint' | 'caspaxos') =>
-    figuresOf(playStory('no-leader', { rules: { group: { engine } } })).find(
-      ({ name }) => name === 'messages',
-    )!.value;
-  expect(messagesOf('caspaxos')).toBeLessThan(messagesOf('raft'));
-  expect(messagesOf('caspaxos')).toBeLessThan(messagesOf('tendermint'));
-});
+test(
+  'without a leader nothing is sent while nobody asks, and Tendermint needs most',
+  { tags: 'rest' },
+  () => {
+    const messagesOf = (engine: 'raft' | 'tendermint' | 'caspaxos') =>
+      figuresOf(playStory('no-leader', { rules: { group: { engine } } })).find(
+        ({ name }) => name === 'messages',
+      )!.value;
+    expect(messagesOf('caspaxos')).toBeLessThan(messagesOf('raft'));
+    expect(messagesOf('caspaxos')).toBeLessThan(messagesOf('tendermint'));
+  },
+);

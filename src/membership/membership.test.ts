@@ -91,7 +91,7 @@ test('[MEM22] the other of two is suspected and dies as well, though nobody can 
   expect(crowd.run(crowd.nowMs + 9000, () => all(crowd, at(nodes, 1), 'dead'))).toBe(true);
 });
 
-test('[MEM22] a member that was cut off for a while soon suspects nobody', { tags: 'rest' }, () => {
+test('[MEM22] a member that was cut off for a while soon suspects nobody', { tags: 'slow' }, () => {
   for (const cutMs of [9000, 11_000, 13_000]) {
     const { crowd, nodes, ledger } = settled(21);
     for (const node of nodes) ledger.hinders(node, true);
@@ -139,29 +139,33 @@ test('[MEM16] a reload is one member: the new session answers for what is believ
   expect(reloaded.membership?.incarnation).toBeGreaterThan(before);
 });
 
-test('[MEM17] a member that has gone stays gone: neither gossip of one that slept through it nor a reload of all others brings it back', () => {
-  const { crowd, nodes, ledger } = settled(6);
-  const [gone, sleeper] = [at(nodes, 2), at(nodes, 4)];
-  for (const node of nodes) ledger.hinders(node, true);
-  crowd.freeze(sleeper);
-  crowd.leave(gone);
-  crowd.run(crowd.nowMs + reapAfterMs + 5000);
-  for (const node of nodes) {
-    if (node === gone || node === sleeper) continue;
-    crowd.crash(node);
-    crowd.run(crowd.nowMs + 3000);
-    crowd.start(node, []);
-    crowd.run(crowd.nowMs + 20_000);
-  }
-  expect(sleeper.membership?.isPresent(gone.replicaId)).toBe(true);
-  crowd.thaw(sleeper);
-  crowd.run(crowd.nowMs + 60_000);
-  expect(crowd.up.length).toBe(5);
-  for (const { membership } of crowd.up) {
-    expect(membership?.isPresent(gone.replicaId)).toBe(false);
-    expect(membership?.presentCount).toBe(5);
-  }
-});
+test(
+  '[MEM17] a member that has gone stays gone: neither gossip of one that slept through it nor a reload of all others brings it back',
+  { tags: 'rest' },
+  () => {
+    const { crowd, nodes, ledger } = settled(6);
+    const [gone, sleeper] = [at(nodes, 2), at(nodes, 4)];
+    for (const node of nodes) ledger.hinders(node, true);
+    crowd.freeze(sleeper);
+    crowd.leave(gone);
+    crowd.run(crowd.nowMs + reapAfterMs + 5000);
+    for (const node of nodes) {
+      if (node === gone || node === sleeper) continue;
+      crowd.crash(node);
+      crowd.run(crowd.nowMs + 3000);
+      crowd.start(node, []);
+      crowd.run(crowd.nowMs + 20_000);
+    }
+    expect(sleeper.membership?.isPresent(gone.replicaId)).toBe(true);
+    crowd.thaw(sleeper);
+    crowd.run(crowd.nowMs + 60_000);
+    expect(crowd.up.length).toBe(5);
+    for (const { membership } of crowd.up) {
+      expect(membership?.isPresent(gone.replicaId)).toBe(false);
+      expect(membership?.presentCount).toBe(5);
+    }
+  },
+);
 
 test('[MEM18] a member that slept for half the life of a tombstone forgets everybody, and joins again', () => {
   const { crowd, nodes } = settled(3);

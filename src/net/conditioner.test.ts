@@ -165,17 +165,21 @@ describe('one setting at a time', () => {
     expect(conditioner.nextDueMs()).toBeUndefined();
   });
 
-  test('[NET18] what waits is bounded in bytes, empty frames included, and drops are counted', () => {
-    const conditioner = new Conditioner(1);
-    conditioner.set('a', 'out', { delayMs: 1000 });
-    const fit = heldBytesMax / heldFrameOverheadBytes;
-    const empty = new Uint8Array();
-    for (let i = 0; i < fit + 10; i++) conditioner.submit('a', 'out', 'data', empty, 0);
-    expect(conditioner.heldBytes('a', 'out')).toBe(heldBytesMax);
-    expect(conditioner.dropped.get('queue-full')).toBe(10);
-    expect(conditioner.due(1000)).toHaveLength(fit);
-    expect(conditioner.heldBytes('a', 'out')).toBe(0);
-  });
+  test(
+    '[NET18] what waits is bounded in bytes, empty frames included, and drops are counted',
+    { tags: 'rest' },
+    () => {
+      const conditioner = new Conditioner(1);
+      conditioner.set('a', 'out', { delayMs: 1000 });
+      const fit = heldBytesMax / heldFrameOverheadBytes;
+      const empty = new Uint8Array();
+      for (let i = 0; i < fit + 10; i++) conditioner.submit('a', 'out', 'data', empty, 0);
+      expect(conditioner.heldBytes('a', 'out')).toBe(heldBytesMax);
+      expect(conditioner.dropped.get('queue-full')).toBe(10);
+      expect(conditioner.due(1000)).toHaveLength(fit);
+      expect(conditioner.heldBytes('a', 'out')).toBe(0);
+    },
+  );
 
   test('settings outside their range are a programmer’s error', () => {
     const conditioner = new Conditioner(1);
@@ -302,21 +306,25 @@ const dropsOf = (conditioner: Conditioner): number =>
   [...conditioner.dropped.entries().values()].reduce((sum, count) => sum + count, 0);
 
 describe('laws', () => {
-  test('[NET19] submitted and duplicated frames are delivered, dropped or held, each exactly once', () => {
-    fc.assert(
-      fc.property(fc.integer(), fc.array(step, { maxLength: 120 }), fc.boolean(), (seed, steps, drain) => {
-        const conditioner = new Conditioner(seed);
-        const { submitted, log } = play(conditioner, steps, drain);
-        const { duplicated, heldFrames } = conditioner;
-        expect(log.length + dropsOf(conditioner) + heldFrames).toBe(submitted + duplicated);
-        if (!drain) return;
-        expect(heldFrames).toBe(0);
-        for (const name of ['a', 'b'])
-          for (const way of ['out', 'in'] as const) expect(conditioner.heldBytes(name, way)).toBe(0);
-      }),
-      { numRuns: 300 },
-    );
-  });
+  test(
+    '[NET19] submitted and duplicated frames are delivered, dropped or held, each exactly once',
+    { tags: 'rest' },
+    () => {
+      fc.assert(
+        fc.property(fc.integer(), fc.array(step, { maxLength: 120 }), fc.boolean(), (seed, steps, drain) => {
+          const conditioner = new Conditioner(seed);
+          const { submitted, log } = play(conditioner, steps, drain);
+          const { duplicated, heldFrames } = conditioner;
+          expect(log.length + dropsOf(conditioner) + heldFrames).toBe(submitted + duplicated);
+          if (!drain) return;
+          expect(heldFrames).toBe(0);
+          for (const name of ['a', 'b'])
+            for (const way of ['out', 'in'] as const) expect(conditioner.heldBytes(name, way)).toBe(0);
+        }),
+        { numRuns: 300 },
+      );
+    },
+  );
 
   test('[NET15] data frames of one direction never overtake each other', () => {
     fc.assert(

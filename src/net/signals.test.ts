@@ -67,7 +67,7 @@ test('[NET52] a description does not go without a dial, nor a wish with one', ()
 
 test(
   '[NET53] a hundred thousand changed texts inside the seal: nothing throws, and what is taken is a signal',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const random = new SeededRandom(52);
     const texts = signals.map(signal => JSON.stringify(signal));
@@ -106,7 +106,7 @@ test(
 
 test(
   '[NET53] an envelope decodes to itself, and a hundred thousand changed ones are it or refused',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const envelope = {
       keyId: new Uint8Array(16).fill(1),

@@ -206,7 +206,7 @@ test.each([
 
 test(
   '[NET85] 100,000 mutated packets: nothing throws, no answer is long, no answer is answered',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const seeds = [...Object.values(vectors), encodeStun(plain)];
     const reasons = new Map<string, number>();

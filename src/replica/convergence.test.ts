@@ -52,7 +52,7 @@ describe('sending and asking', () => {
     },
   );
 
-  test('[SYNC23] words written apart at the end of a page are all there, whole', () => {
+  test('[SYNC23] words written apart at the end of a page are all there, whole', { tags: 'rest' }, () => {
     const scene = settled(4);
     scene.partition([0, 1], [2, 3]);
     const tokens = [0, 1, 2, 3].flatMap(i => [0, 1, 2].map(n => `[${String(i)}-${String(n)}]`));

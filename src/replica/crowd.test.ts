@@ -19,7 +19,7 @@ const others = (scene: Scene, index: number) => scene.peer(index).replica.status
 
 test(
   '[SYNC76] fourteen know each other, and none of them has more than eight links',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const scene = gathered(14);
     for (const { index } of scene.running()) {
@@ -34,7 +34,7 @@ test(
 
 test(
   '[SYNC70] what one of fourteen types is with all of them in less than the round of a heartbeat, and hardly ever twice',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const scene = gathered(14);
     const held = () => scene.running().filter(({ index }) => scene.textOf(index).includes('new'));
@@ -54,7 +54,7 @@ test(
 
 test(
   '[SYNC71] four of fourteen killed at once: the rest have every later word, and take the four for dead',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const scene = gathered(14);
     scene.type(0, 'before ');
@@ -76,7 +76,7 @@ test(
 
 test(
   '[AGREE14][AGREE16] twelve, of whom nobody has links with all others, are one group: each learns, three vote, and what the farthest books all know',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const scene = gathered(12);
     const bounds = { ...groupTuningDefault.bounds, stableMs: 3000 };

@@ -257,7 +257,7 @@ const doing: fc.Arbitrary<Doing> = fc.oneof(
 
 test(
   '[SYNC55] whatever is done and told, all end with the same documents, as if the copy had had another name',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     fc.assert(
       fc.property(fc.array(doing, { maxLength: 24 }), doings => {

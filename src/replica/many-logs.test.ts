@@ -27,7 +27,7 @@ function settled(members: number): Scene {
 }
 
 describe('[SYNC110] with more logs than one batch can name', () => {
-  test('what is written is read back from the disk, and newcomers read it too', { tags: 'rest' }, () => {
+  test('what is written is read back from the disk, and newcomers read it too', { tags: 'slow' }, () => {
     const scene = settled(1);
     scene.type(0, 'here');
     scene.run(1000);
@@ -43,7 +43,7 @@ describe('[SYNC110] with more logs than one batch can name', () => {
     expect([scene.textOf(0), scene.textOf(guest.index)]).toEqual(['here', 'here']);
   });
 
-  test('it opens from a snapshot, and goes on from there', { tags: 'rest' }, () => {
+  test('it opens from a snapshot, and goes on from there', { tags: 'slow' }, () => {
     const scene = settled(1);
     scene.type(0, 'here');
     scene.run(5000);
@@ -87,7 +87,7 @@ test(
 );
 
 describe('[SYNC111] with more logs than a clock says at once', () => {
-  test('members hear each other, and no message names them all', { tags: 'rest' }, () => {
+  test('members hear each other, and no message names them all', { tags: 'slow' }, () => {
     const scene = settled(2);
     let largest = 0;
     scene.onSend = ({ bytes }) => {

@@ -5,34 +5,38 @@ import { freshMs } from './full-copies.ts';
 
 const pill = (scene: Scene, index = 0) => scene.peer(index).replica.status().pill;
 
-test('[SYNC26] only here, until another device was ever seen; then alone, with what nobody else has', () => {
-  const scene = new Scene({ replicas: 1 });
-  scene.run(500);
-  expect(pill(scene)).toEqual({ type: 'only-here', keeping: false, signaling: 'connected' });
-  scene.type(0, 'first');
-  expect(pill(scene)).toMatchObject({ type: 'only-here', keeping: true });
-  scene.run(100);
-  expect(pill(scene)).toMatchObject({ type: 'only-here', keeping: false });
-  scene.add({ device: 1 });
-  scene.run(3000);
-  expect(pill(scene)).toMatchObject({ type: 'together', holding: 2, known: 2, keeping: false });
-  scene.close(1);
-  scene.run(100);
-  expect(pill(scene)).toMatchObject({ type: 'alone', changes: 0 });
-  for (const word of ['one', 'two', 'three']) {
-    scene.type(0, word);
+test(
+  '[SYNC26] only here, until another device was ever seen; then alone, with what nobody else has',
+  { tags: 'rest' },
+  () => {
+    const scene = new Scene({ replicas: 1 });
+    scene.run(500);
+    expect(pill(scene)).toEqual({ type: 'only-here', keeping: false, signaling: 'connected' });
+    scene.type(0, 'first');
+    expect(pill(scene)).toMatchObject({ type: 'only-here', keeping: true });
     scene.run(100);
-  }
-  expect(pill(scene)).toMatchObject({ type: 'alone', changes: 3 });
-  // It is remembered over a restart.
-  scene.close(0);
-  scene.open(0);
-  scene.run(100);
-  expect(pill(scene)).toMatchObject({ type: 'alone', changes: 3 });
-  scene.open(1);
-  scene.run(3000);
-  expect(pill(scene)).toMatchObject({ type: 'together', holding: 2, known: 2 });
-});
+    expect(pill(scene)).toMatchObject({ type: 'only-here', keeping: false });
+    scene.add({ device: 1 });
+    scene.run(3000);
+    expect(pill(scene)).toMatchObject({ type: 'together', holding: 2, known: 2, keeping: false });
+    scene.close(1);
+    scene.run(100);
+    expect(pill(scene)).toMatchObject({ type: 'alone', changes: 0 });
+    for (const word of ['one', 'two', 'three']) {
+      scene.type(0, word);
+      scene.run(100);
+    }
+    expect(pill(scene)).toMatchObject({ type: 'alone', changes: 3 });
+    // It is remembered over a restart.
+    scene.close(0);
+    scene.open(0);
+    scene.run(100);
+    expect(pill(scene)).toMatchObject({ type: 'alone', changes: 3 });
+    scene.open(1);
+    scene.run(3000);
+    expect(pill(scene)).toMatchObject({ type: 'together', holding: 2, known: 2 });
+  },
+);
 
 test('[SYNC26] offline counts the changes that wait, each once, and forgets them when they arrive', () => {
   const scene = new Scene({ replicas: 2 });

@@ -56,17 +56,21 @@ test('a wall clock drifts from where it is, jumps, and is set right again', () =
   expect(clock.wallMs()).toBe(epochMs + 2000);
 });
 
-test('what is hashed once for all is what the production hash says, also when an input is written to afterwards', () => {
-  const shared = sharedHashing(nobleCrypto);
-  const random = new SeededRandom('hashing');
-  const buffer = new Uint8Array(40);
-  for (let n = 0; n < 3000; n++) {
-    for (let i = 0; i < 3; i++) buffer[random.below(40)] = random.below(4);
-    const bytes = buffer.subarray(0, random.below(41));
-    expect(shared.sha256(bytes)).toEqual(nobleCrypto.sha256(bytes));
-  }
-  expect(shared.hashParts('a', [buffer])).toEqual(nobleCrypto.hashParts('a', [buffer]));
-});
+test(
+  'what is hashed once for all is what the production hash says, also when an input is written to afterwards',
+  { tags: 'rest' },
+  () => {
+    const shared = sharedHashing(nobleCrypto);
+    const random = new SeededRandom('hashing');
+    const buffer = new Uint8Array(40);
+    for (let n = 0; n < 3000; n++) {
+      for (let i = 0; i < 3; i++) buffer[random.below(40)] = random.below(4);
+      const bytes = buffer.subarray(0, random.below(41));
+      expect(shared.sha256(bytes)).toEqual(nobleCrypto.sha256(bytes));
+    }
+    expect(shared.hashParts('a', [buffer])).toEqual(nobleCrypto.hashParts('a', [buffer]));
+  },
+);
 
 test('a signature holds for its key and its message alone', () => {
   const [key, message] = [new Uint8Array(32).fill(1), new Uint8Array(49).fill(2)];

@@ -303,7 +303,7 @@ const { calls } = fc.letrec<{ call: Call; calls: Call[] }>(tie => ({
 
 test(
   'after any calls, also from subscribers, a document shows what a peer and a reopened copy show',
-  { tags: 'rest', timeout: 180_000 },
+  { tags: 'slow', timeout: 180_000 },
   async () => {
     const ana = await opened('ana', undefined, { isOnline: true });
     const bo = await opened('bo', ana.link, { isOnline: true });

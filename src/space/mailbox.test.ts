@@ -148,7 +148,7 @@ test(
 
 test(
   '[MAIL6] a guest gets a history of several megabytes, in whatever order it is listed',
-  { tags: 'rest', timeout: 120_000 },
+  { tags: 'slow', timeout: 120_000 },
   async () => {
     const ana = await visit('ana');
     const text = drawWords(20_000).join(' ');
@@ -263,7 +263,7 @@ test(
   },
 );
 
-test('the bot and the export script need only the mailbox', { tags: 'rest' }, async () => {
+test('the bot and the export script need only the mailbox', { tags: 'slow' }, async () => {
   const ana = await visit('night');
   const { link } = ana;
   (await openWorkspace(ana)).create('board', 'Jobs');

@@ -73,7 +73,7 @@ describe('peerloom/testing', () => {
     },
   );
 
-  test('a link that is cut stays cut when its member comes back', async () => {
+  test('a link that is cut stays cut when its member comes back', { tags: 'rest' }, async () => {
     const [ana, bo] = [await network.open('ana'), await network.open('bo')];
     await expect.poll(() => ana.members, soon).toHaveLength(1);
     const [{ id }] = ana.members;

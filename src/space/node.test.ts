@@ -80,7 +80,7 @@ test('an error in a transaction is thrown, and what was done before it is kept a
 
 test(
   'a transaction that no batch can hold is refused whole, and nothing else is lost',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const ana = await opened('ana');
     const todo = ana.document('todo');

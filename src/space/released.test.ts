@@ -166,13 +166,17 @@ test('a7ae960a: a forked log opens from its checkpoint with both branches', asyn
   expect(diary.toJSON()).toEqual({ crew: { cook: 'Bo', skipper: 'Ana' }, trips: 111 });
 });
 
-test('faf9f73f: a program’s folder opens alone, with its competing and settled values', async () => {
-  await cp(releasedPath('faf9f73f', 'script'), folderOf('script'), { recursive: true });
-  const space = await open('script', { link: releasedFragment('faf9f73f', 'edit'), signaling: [] });
-  const workspace = await openWorkspace(space);
-  const markdown = workspace.open('page', 'Every style').toMarkdown();
-  expect(markdown).toContain('| Rope | 15 | Bo<br>Cy |\n| Nets | 150 / 180 | **Ana** |\n');
-  expect(markdown).toContain('Paid by Monday / Thursday at noon.\n\nWe walk\n\n');
-  const cards = workspace.open('board', 'Who brings what').toJSON().columns[0]!.cards;
-  expect(cards.filter(({ done }) => done).map(({ title }) => title)).toEqual(['Tide table']);
-});
+test(
+  'faf9f73f: a program’s folder opens alone, with its competing and settled values',
+  { tags: 'rest' },
+  async () => {
+    await cp(releasedPath('faf9f73f', 'script'), folderOf('script'), { recursive: true });
+    const space = await open('script', { link: releasedFragment('faf9f73f', 'edit'), signaling: [] });
+    const workspace = await openWorkspace(space);
+    const markdown = workspace.open('page', 'Every style').toMarkdown();
+    expect(markdown).toContain('| Rope | 15 | Bo<br>Cy |\n| Nets | 150 / 180 | **Ana** |\n');
+    expect(markdown).toContain('Paid by Monday / Thursday at noon.\n\nWe walk\n\n');
+    const cards = workspace.open('board', 'Who brings what').toJSON().columns[0]!.cards;
+    expect(cards.filter(({ done }) => done).map(({ title }) => title)).toEqual(['Tide table']);
+  },
+);

@@ -18,7 +18,7 @@ test('the changes give the new text, and never split a character', () => {
   fc.assert(fc.property(texts, texts, (before, after) => patched(before, after) === after));
 });
 
-test('only what differs is replaced, in any script and among thousands of edits', () => {
+test('only what differs is replaced, in any script and among thousands of edits', { tags: 'rest' }, () => {
   // The search has a deadline, which a busy machine must not reach here.
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());

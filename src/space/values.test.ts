@@ -52,7 +52,7 @@ const transactions = fc.array(
 );
 
 describe('undo', () => {
-  test('walks back through every earlier snapshot, and redo forward again', { tags: 'rest' }, async () => {
+  test('walks back through every earlier snapshot, and redo forward again', { tags: 'slow' }, async () => {
     const space = await alone();
     let runs = 0;
     fc.assert(

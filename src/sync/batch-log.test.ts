@@ -180,7 +180,7 @@ describe('refusals', () => {
     expect(log.waitingCount).toBe(0);
   });
 
-  test('[SYNC6] only so many batches and bytes wait', () => {
+  test('[SYNC6] only so many batches and bytes wait', { tags: 'rest' }, () => {
     const log = new BatchLog(nobleCrypto);
     const absent = 'f'.repeat(64) as BatchId;
     for (let n = 0; n < waitingBatchesMax; n++) {

@@ -157,7 +157,7 @@ describe('released bytes', () => {
 });
 
 describe('laws', () => {
-  test('encoding and decoding are inverse', () => {
+  test('encoding and decoding are inverse', { tags: 'rest' }, () => {
     fc.assert(
       fc.property(batches, batch => {
         expect(read(batch.bytes)).toEqual(batch);
@@ -166,7 +166,7 @@ describe('laws', () => {
     );
   });
 
-  test('[SYNC9] every truncation and every extension is refused', () => {
+  test('[SYNC9] every truncation and every extension is refused', { tags: 'rest' }, () => {
     fc.assert(
       fc.property(batches, fc.uint8Array({ minLength: 1, maxLength: 4 }), (batch, more) => {
         for (let cut = 0; cut < batch.bytes.length; cut++) {
@@ -218,7 +218,7 @@ describe('refused', () => {
     expect(reasonOf(batchOf(first, empty).bytes)).toBe('certificate out of place');
   });
 
-  test('[SYNC9] dependencies that do not rise, or are too many', () => {
+  test('[SYNC9] dependencies that do not rise, or are too many', { tags: 'rest' }, () => {
     const [a, b] = ['a'.repeat(64) as BatchId, 'b'.repeat(64) as BatchId];
     expect(reasonOf(batchOf({ ...later, dependencies: [b, a] }, empty).bytes)).toBe(
       'dependencies not sorted',

@@ -90,33 +90,37 @@ function model(batches: readonly Batch[]): { names: Map<BatchId, ReplicaId>; clo
 }
 
 describe('forks', () => {
-  test('[SYNC53] names and clocks follow from the set of batches alone, whichever branch came first', () => {
-    fc.assert(
-      fc.property(trees, fc.infiniteStream(fc.nat()), (batches, draws) => {
-        const log = new BatchLog(nobleCrypto);
-        const left = [...batches];
-        while (left.length > 0) {
-          const [batch] = left.splice(draws.next().value % left.length, 1);
-          expect(['delivered', 'waiting']).toContain(log.admit(batch as Batch, () => undefined));
-        }
-        const { names, clock } = model(batches);
-        expect(log.delivered.length).toBe(batches.length);
-        expect(log.waitingCount).toBe(0);
-        for (const batch of batches) expect(log.nameOf(batch)).toBe(names.get(batch.id));
-        expect(new Map(log.clock)).toEqual(clock);
-        for (const [place, batch] of [...log.delivered].entries())
-          expect(log.placeOf(batch?.id as BatchId)).toBe(place);
-        for (const [one, other] of log.proofsOfForks()) {
-          expect([one.replicaId, one.sequence, one.previous]).toEqual([
-            other.replicaId,
-            other.sequence,
-            other.previous,
-          ]);
-          expect(one.id).not.toBe(other.id);
-        }
-      }),
-    );
-  });
+  test(
+    '[SYNC53] names and clocks follow from the set of batches alone, whichever branch came first',
+    { tags: 'rest' },
+    () => {
+      fc.assert(
+        fc.property(trees, fc.infiniteStream(fc.nat()), (batches, draws) => {
+          const log = new BatchLog(nobleCrypto);
+          const left = [...batches];
+          while (left.length > 0) {
+            const [batch] = left.splice(draws.next().value % left.length, 1);
+            expect(['delivered', 'waiting']).toContain(log.admit(batch as Batch, () => undefined));
+          }
+          const { names, clock } = model(batches);
+          expect(log.delivered.length).toBe(batches.length);
+          expect(log.waitingCount).toBe(0);
+          for (const batch of batches) expect(log.nameOf(batch)).toBe(names.get(batch.id));
+          expect(new Map(log.clock)).toEqual(clock);
+          for (const [place, batch] of [...log.delivered].entries())
+            expect(log.placeOf(batch?.id as BatchId)).toBe(place);
+          for (const [one, other] of log.proofsOfForks()) {
+            expect([one.replicaId, one.sequence, one.previous]).toEqual([
+              other.replicaId,
+              other.sequence,
+              other.previous,
+            ]);
+            expect(one.id).not.toBe(other.id);
+          }
+        }),
+      );
+    },
+  );
 
   test('[SYNC53] clocks that follow the reported splits equal the clock of the log', () => {
     fc.assert(

@@ -93,7 +93,7 @@ describe('the tree', () => {
 });
 
 describe('a walk', () => {
-  test('[SYNC33] tells each side exactly what it lacks', () => {
+  test('[SYNC33] tells each side exactly what it lacks', { tags: 'rest' }, () => {
     fc.assert(
       fc.property(sets, sets, sets, (both, mine, theirs) => {
         const [a, b] = [treeOf([...both, ...mine]), treeOf([...both, ...theirs])];
@@ -128,7 +128,7 @@ describe('a walk', () => {
     },
   );
 
-  test('[SYNC34] costs what the differences and the logarithm of the size cost', { tags: 'rest' }, () => {
+  test('[SYNC34] costs what the differences and the logarithm of the size cost', { tags: 'slow' }, () => {
     const all = Array.from({ length: 20_000 }, (_, n) => keyOf(n));
     const [whole, less] = [treeOf(all), treeOf(all)];
     for (const differences of [1, 10, 100]) {
@@ -214,7 +214,7 @@ describe('a sender of arbitrary items', () => {
 
   test(
     '[SYNC36] thousands of changed messages: none throws, none has an answer beyond its bound',
-    { tags: 'rest' },
+    { tags: 'slow' },
     () => {
       const all = Array.from({ length: 3000 }, (_, n) => keyOf(n));
       const [a, b] = [treeOf(all.slice(60)), treeOf(all.slice(0, -60))];

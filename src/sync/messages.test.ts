@@ -123,19 +123,23 @@ describe('released bytes', () => {
 });
 
 describe('laws', () => {
-  test('encoding and decoding are inverse; every truncation and every extension is refused', () => {
-    fc.assert(
-      fc.property(messages, message => {
-        const bytes = encodeSyncMessage(message);
-        expect(decodeSyncMessage(bytes)).toEqual({ ok: true, value: message });
-        for (let cut = 0; cut < bytes.length; cut++) {
-          expect(decodeSyncMessage(bytes.subarray(0, cut)).ok).toBe(false);
-        }
-        expect(decodeSyncMessage(concatBytes(bytes, Uint8Array.of(0))).ok).toBe(false);
-      }),
-      { numRuns: 200 },
-    );
-  });
+  test(
+    'encoding and decoding are inverse; every truncation and every extension is refused',
+    { tags: 'rest' },
+    () => {
+      fc.assert(
+        fc.property(messages, message => {
+          const bytes = encodeSyncMessage(message);
+          expect(decodeSyncMessage(bytes)).toEqual({ ok: true, value: message });
+          for (let cut = 0; cut < bytes.length; cut++) {
+            expect(decodeSyncMessage(bytes.subarray(0, cut)).ok).toBe(false);
+          }
+          expect(decodeSyncMessage(concatBytes(bytes, Uint8Array.of(0))).ok).toBe(false);
+        }),
+        { numRuns: 200 },
+      );
+    },
+  );
 
   test('[SYNC9] no bytes make it throw', () => {
     fc.assert(

@@ -108,29 +108,33 @@ describe('seals', () => {
     expect(foldClock(log, log.clock, heardOf(log))).toEqual(log.clock);
   });
 
-  test('[SYNC66] whatever was known at some moment of a chain of logs, folding and unfolding gives it back', () => {
-    fc.assert(
-      fc.property(
-        fc.array(fc.record({ count: fc.integer({ min: 1, max: 4 }), cut: fc.nat(3) }), { maxLength: 6 }),
-        fc.nat(30),
-        (logs, known) => {
-          const log = new BatchLog(nobleCrypto);
-          let sealed: BatchId | undefined;
-          const clocks: VectorClock[] = [];
-          for (const [incarnation, { count, cut }] of logs.entries()) {
-            const { batches } = logOf('ana', incarnation, count, sealed);
-            for (const batch of batches) {
-              take(log, [batch]);
-              clocks.push(new Map(log.clock));
+  test(
+    '[SYNC66] whatever was known at some moment of a chain of logs, folding and unfolding gives it back',
+    { tags: 'rest' },
+    () => {
+      fc.assert(
+        fc.property(
+          fc.array(fc.record({ count: fc.integer({ min: 1, max: 4 }), cut: fc.nat(3) }), { maxLength: 6 }),
+          fc.nat(30),
+          (logs, known) => {
+            const log = new BatchLog(nobleCrypto);
+            let sealed: BatchId | undefined;
+            const clocks: VectorClock[] = [];
+            for (const [incarnation, { count, cut }] of logs.entries()) {
+              const { batches } = logOf('ana', incarnation, count, sealed);
+              for (const batch of batches) {
+                take(log, [batch]);
+                clocks.push(new Map(log.clock));
+              }
+              sealed = batches[Math.max(0, count - 1 - cut)]?.id;
             }
-            sealed = batches[Math.max(0, count - 1 - cut)]?.id;
-          }
-          const clock = clocks[Math.min(known, clocks.length - 1)] ?? new Map();
-          const whole = new Map(foldClock(log, clock, heardOf(log)));
-          unfoldClock(log, whole);
-          expect(whole).toEqual(clock);
-        },
-      ),
-    );
-  });
+            const clock = clocks[Math.min(known, clocks.length - 1)] ?? new Map();
+            const whole = new Map(foldClock(log, clock, heardOf(log)));
+            unfoldClock(log, whole);
+            expect(whole).toEqual(clock);
+          },
+        ),
+      );
+    },
+  );
 });

@@ -90,7 +90,7 @@ test(
 
 test(
   '[ERASE9] a saga that is half done continues, and a message in the outbox is delivered',
-  { ...soon, tags: 'rest' },
+  { ...soon, tags: 'slow' },
   async () => {
     const [ana, bo] = [await network.open('Ana', options), await network.open('Bo', options)];
     await ana.store.transact(tx => {
@@ -117,7 +117,7 @@ test(
 
 test(
   '[ERASE20] [ERASE21] a word from every field, and every copy that an absent member made, leaves all folders',
-  { ...soon, tags: 'rest' },
+  { ...soon, tags: 'slow' },
   async () => {
     const anas = await network.open('Ana', options);
     const bos = await network.open('Bo', options);

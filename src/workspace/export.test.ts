@@ -11,7 +11,7 @@ const { open, folderOf } = useSpaces();
 
 test(
   'a reader exports a space that people wrote in the app, and no title leads out of the folder',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     await cp(releasedPath('c81ba9bf', 'always-on'), folderOf('copy'), { recursive: true });
     const link = releasedFragment('c81ba9bf', 'edit');
@@ -41,7 +41,7 @@ test('the manual shows the bot as it is', async () => {
   expect(await textOf('docs/workspace.md')).toContain(await textOf('examples/card-bot.ts'));
 });
 
-test('the bot follows its column through a renaming and a deletion', { tags: 'rest' }, async () => {
+test('the bot follows its column through a renaming and a deletion', { tags: 'slow' }, async () => {
   const space = await open('ana', { store: false });
   const board = (await openWorkspace(space)).create('board', 'Jobs', { columns: ['To do', 'Done'] });
   await driveExample('card-bot.ts', [space.link, 'Jobs'], async ({ stdin }) => {

@@ -85,17 +85,21 @@ const heading = {
 };
 
 describe('formatted text', () => {
-  test('becomes Markdown in one edit, which one undo takes back and nothing else', async () => {
-    const { page, view, becomes } = open('');
-    await userEvent.keyboard('Before');
-    view.dispatch({ changes: { from: 6, insert: '\n' }, selection: { anchor: 7 }, userEvent: 'input' });
-    paste(view, heading);
-    await becomes('Before\n## Plan\n\nOne **bold** word');
-    await userEvent.keyboard('!');
-    expect(page.text()).toBe('Before\n## Plan\n\nOne **bold** word!');
-    await userEvent.keyboard('{Control>}zz{/Control}');
-    expect(page.text()).toBe('Before\n');
-  });
+  test(
+    'becomes Markdown in one edit, which one undo takes back and nothing else',
+    { tags: 'rest' },
+    async () => {
+      const { page, view, becomes } = open('');
+      await userEvent.keyboard('Before');
+      view.dispatch({ changes: { from: 6, insert: '\n' }, selection: { anchor: 7 }, userEvent: 'input' });
+      paste(view, heading);
+      await becomes('Before\n## Plan\n\nOne **bold** word');
+      await userEvent.keyboard('!');
+      expect(page.text()).toBe('Before\n## Plan\n\nOne **bold** word!');
+      await userEvent.keyboard('{Control>}zz{/Control}');
+      expect(page.text()).toBe('Before\n');
+    },
+  );
 
   test('goes where it was pasted, before what is typed meanwhile, and after what was pasted earlier', async () => {
     const { view, becomes } = open('a¦ z');
@@ -149,29 +153,33 @@ describe('formatted text', () => {
     await becomes(after);
   });
 
-  test('stays plain in code, by Ctrl+Shift+V, and where the HTML says no more than the words', async () => {
-    const code = open('```\n¦\n```');
-    paste(code.view, heading);
-    expect(code.page.text()).toBe('```\nPlan\nOne bold word\n```');
-    const { page, view } = open();
-    view.contentDOM.dispatchEvent(
-      new KeyboardEvent('keydown', { key: 'V', ctrlKey: true, shiftKey: true, bubbles: true }),
-    );
-    paste(view, heading);
-    expect(page.text()).toBe('Plan\nOne bold word');
-    const markdown = open();
-    paste(markdown.view, {
-      'text/html': '<div><span># Title</span></div><div>* a_b</div>',
-      'text/plain': '# Title\n* a_b',
-    });
-    expect(markdown.page.text()).toBe('\\# Title\n\\* a_b');
-    const docs = open();
-    paste(docs.view, {
-      'text/html': '<b style="font-weight:normal"><p><span style="font-weight:400"># Title</span></p></b>',
-      'text/plain': '# Title',
-    });
-    await docs.becomes('\\# Title');
-  });
+  test(
+    'stays plain in code, by Ctrl+Shift+V, and where the HTML says no more than the words',
+    { tags: 'rest' },
+    async () => {
+      const code = open('```\n¦\n```');
+      paste(code.view, heading);
+      expect(code.page.text()).toBe('```\nPlan\nOne bold word\n```');
+      const { page, view } = open();
+      view.contentDOM.dispatchEvent(
+        new KeyboardEvent('keydown', { key: 'V', ctrlKey: true, shiftKey: true, bubbles: true }),
+      );
+      paste(view, heading);
+      expect(page.text()).toBe('Plan\nOne bold word');
+      const markdown = open();
+      paste(markdown.view, {
+        'text/html': '<div><span># Title</span></div><div>* a_b</div>',
+        'text/plain': '# Title\n* a_b',
+      });
+      expect(markdown.page.text()).toBe('\\# Title\n\\* a_b');
+      const docs = open();
+      paste(docs.view, {
+        'text/html': '<b style="font-weight:normal"><p><span style="font-weight:400"># Title</span></p></b>',
+        'text/plain': '# Title',
+      });
+      await docs.becomes('\\# Title');
+    },
+  );
 
   test('that nothing is left of still brings its words', async () => {
     const { view, becomes } = open();
@@ -312,7 +320,7 @@ describe('pictures', () => {
     await becomes(/^# Trip\n\nThe map: !\[Picture\]\(peerloom:\w+\)\n\n!\[dot\]\(peerloom:\w+\)\n$/);
   });
 
-  test('that take long say so where they will be, and people write on', { tags: 'rest' }, async () => {
+  test('that take long say so where they will be, and people write on', { tags: 'slow' }, async () => {
     const { page, parent, view, becomes } = open('');
     paste(view, {}, await picture(9000, 6000), await picture(9000, 6000, 'blue'));
     await userEvent.keyboard('typed');

@@ -154,7 +154,7 @@ test('what means harm does nothing: no script, no link that runs, no request, no
   expect(performance.getEntriesByType('resource').length).toBe(before);
 });
 
-test('megabytes of style and deep nesting leave the words', { tags: 'rest' }, async () => {
+test('megabytes of style and deep nesting leave the words', { tags: 'slow' }, async () => {
   const style = `<style>${'.x{color:red}'.repeat(400_000)}</style>`;
   expect(await read(`${style}<p style="${'color:red;'.repeat(100_000)}">words</p>`)).toBe('words');
   expect(await read(`${'<div>'.repeat(20_000)}deep`)).toBe('deep');

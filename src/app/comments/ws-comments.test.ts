@@ -52,7 +52,7 @@ test.each(['light', 'dark'])('accessibility, %s, wide and on a phone', { tags: '
 });
 
 describe('by keyboard alone', () => {
-  test('a person comments on selected text, and finds the way back to it', async () => {
+  test('a person comments on selected text, and finds the way back to it', { tags: 'rest' }, async () => {
     await open();
     await userEvent.keyboard('{Control>}{End}{/Control}');
     for (let n = 0; n < 6; n++) await userEvent.keyboard('{Shift>}{ArrowLeft}{/Shift}');
@@ -67,7 +67,7 @@ describe('by keyboard alone', () => {
     expect(root().querySelector('.cm-comment-active')?.textContent).toBe('table.');
   });
 
-  test('a person answers at the caret, and resolves the thread', async () => {
+  test('a person answers at the caret, and resolves the thread', { tags: 'rest' }, async () => {
     await open();
     await expect.poll(() => root().querySelectorAll('.cm-comment').length).toBe(1);
     await userEvent.keyboard('{Control>}{Home}{/Control}');
@@ -85,7 +85,7 @@ describe('by keyboard alone', () => {
 
 test(
   'a mark in the text leads to its thread and back, and moves with what others write',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     await open();
     await expect.poll(() => root().querySelector('.cm-comment')?.textContent).toBe('ferry');
@@ -103,7 +103,7 @@ test(
   },
 );
 
-test('what is deleted and undone carries its comment again', async () => {
+test('what is deleted and undone carries its comment again', { tags: 'rest' }, async () => {
   await open();
   await expect.poll(() => root().querySelector('.cm-comment')?.textContent).toBe('ferry');
   await userEvent.keyboard('{Control>}a{/Control}{Backspace}');
@@ -128,7 +128,7 @@ describe('an unsent text', () => {
     root().querySelector('ws-space')?.replaceWith(fresh);
   };
 
-  test('of a new comment is back after a reload, on the same words', async () => {
+  test('of a new comment is back after a reload, on the same words', { tags: 'rest' }, async () => {
     await open();
     await userEvent.keyboard('{Control>}{End}{/Control}{Shift>}{ArrowLeft>6/}{F2}{/Shift}');
     await page.getByRole('textbox', { name: 'Your comment' }).fill('Ours or theirs?');
@@ -138,21 +138,25 @@ describe('an unsent text', () => {
     expect(threads().find(({ quote }) => quote === 'table.')?.comments[0]?.text).toBe('Ours or theirs?');
   });
 
-  test('of a reply stays when someone resolves the thread or deletes its comment, and after a reload', async () => {
-    await open();
-    await page.getByRole('tab', { name: 'Comments' }).click();
-    await page.getByRole('button', { name: 'Reply' }).click();
-    const reply = page.getByRole('textbox', { name: 'Reply' });
-    await expectFocus(reply);
-    await userEvent.keyboard('The early');
-    const [{ id, comments }] = threads() as [CommentThread];
-    const values = session.valuesOf(session.firstPage);
-    values.transact(document => setResolved(document, id, true));
-    await userEvent.keyboard(' one');
-    values.transact(document => deleteComment(document, id, comments[0]!.id));
-    reload();
-    await expect.element(reply).toHaveValue('The early one');
-    await page.getByRole('button', { name: 'Send' }).click();
-    expect(threads()).toMatchObject([{ resolved: false, comments: [{ text: 'The early one' }] }]);
-  });
+  test(
+    'of a reply stays when someone resolves the thread or deletes its comment, and after a reload',
+    { tags: 'rest' },
+    async () => {
+      await open();
+      await page.getByRole('tab', { name: 'Comments' }).click();
+      await page.getByRole('button', { name: 'Reply' }).click();
+      const reply = page.getByRole('textbox', { name: 'Reply' });
+      await expectFocus(reply);
+      await userEvent.keyboard('The early');
+      const [{ id, comments }] = threads() as [CommentThread];
+      const values = session.valuesOf(session.firstPage);
+      values.transact(document => setResolved(document, id, true));
+      await userEvent.keyboard(' one');
+      values.transact(document => deleteComment(document, id, comments[0]!.id));
+      reload();
+      await expect.element(reply).toHaveValue('The early one');
+      await page.getByRole('button', { name: 'Send' }).click();
+      expect(threads()).toMatchObject([{ resolved: false, comments: [{ text: 'The early one' }] }]);
+    },
+  );
 });

@@ -59,17 +59,21 @@ describe.each(['light', 'dark'])('%s', scheme => {
   });
 });
 
-test('people who are reading it when it is deleted can read on, and restore it', async () => {
-  add();
-  open();
-  await expect.element(editor).toHaveTextContent('Menu');
-  remove();
-  const line = page.getByRole('status').filter({ hasText: 'Ana deleted it today' });
-  await expect.element(line).toBeVisible();
-  await expect.element(editor).toHaveTextContent('Menu');
-  await line.getByRole('button', { name: 'Restore' }).click();
-  await expect.element(line).not.toBeInTheDocument();
-});
+test(
+  'people who are reading it when it is deleted can read on, and restore it',
+  { tags: 'rest' },
+  async () => {
+    add();
+    open();
+    await expect.element(editor).toHaveTextContent('Menu');
+    remove();
+    const line = page.getByRole('status').filter({ hasText: 'Ana deleted it today' });
+    await expect.element(line).toBeVisible();
+    await expect.element(editor).toHaveTextContent('Menu');
+    await line.getByRole('button', { name: 'Restore' }).click();
+    await expect.element(line).not.toBeInTheDocument();
+  },
+);
 
 test('the address names the page that is shown, once there are words on it', async () => {
   session = new PlainSession();
@@ -82,14 +86,18 @@ test('the address names the page that is shown, once there are words on it', asy
   await expect.poll(() => location.hash).toBe(documentHref(session.spaceId, session.firstPage));
 });
 
-test('going back from the first new document leads to the page that was there before', async () => {
-  session = new PlainSession();
-  showSpace(root(), session);
-  await expect.element(editor).toBeVisible();
-  add();
-  location.hash = documentHref(session.spaceId, menu);
-  session.pageOf(menu).replace(0, 0, '# Menu');
-  await expect.element(editor).toHaveTextContent('Menu');
-  history.back();
-  await expect.element(editor).not.toHaveTextContent('Menu');
-});
+test(
+  'going back from the first new document leads to the page that was there before',
+  { tags: 'rest' },
+  async () => {
+    session = new PlainSession();
+    showSpace(root(), session);
+    await expect.element(editor).toBeVisible();
+    add();
+    location.hash = documentHref(session.spaceId, menu);
+    session.pageOf(menu).replace(0, 0, '# Menu');
+    await expect.element(editor).toHaveTextContent('Menu');
+    history.back();
+    await expect.element(editor).not.toHaveTextContent('Menu');
+  },
+);

@@ -34,9 +34,13 @@ test.each([
   ['Home', () => homeHref],
   ['the settings', () => settingsHref],
   ['a document', ({ spaceId }: PlainSession) => documentHref(spaceId, pollId)],
-])('a link to %s holds if the page rests before the browser tells of it', async (_, hrefIn) => {
-  const { session, rest } = await shown();
-  location.hash = hrefIn(session);
-  rest();
-  expect(location.hash).toBe(hrefIn(session));
-});
+])(
+  'a link to %s holds if the page rests before the browser tells of it',
+  { tags: 'rest' },
+  async (_, hrefIn) => {
+    const { session, rest } = await shown();
+    location.hash = hrefIn(session);
+    rest();
+    expect(location.hash).toBe(hrefIn(session));
+  },
+);

@@ -77,7 +77,7 @@ const redo = () => userEvent.keyboard('{ControlOrMeta>}{Shift>}z{/Shift}{/Contro
 
 test(
   'the question, the Undo notice and the list of deleted items are accessible',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     votes(bo, 0);
     open(pollId);
@@ -92,22 +92,26 @@ test(
 );
 
 describe('a field', () => {
-  test('saves at each keystroke, keeps its text under the caret, and sends what it overwrites to Review', async () => {
-    open(pollId);
-    await typeAtEnd('Name of the poll', ' Or ');
-    expect(titleOf(pollId)).toBe('Which harbour? Or');
-    session.catalogue.transact(catalogue => renameDocument(catalogue, pollId, 'Which pier?'));
-    await expect.element(page.getByRole('link', { name: 'Which pier?' })).toBeVisible();
-    await userEvent.keyboard('bay');
-    await expect.element(textbox('Name of the poll')).toHaveValue('Which harbour? Or bay');
-    await button('Review').click();
-    await expect.element(button('Restore Which pier?')).toBeVisible();
-    expect(await accessibilityFaults()).toEqual([]);
-    await button('Restore Which pier?').click();
-    await expect.poll(() => [titleOf(pollId), review()]).toEqual(['Which pier?', []]);
-  });
+  test(
+    'saves at each keystroke, keeps its text under the caret, and sends what it overwrites to Review',
+    { tags: 'rest' },
+    async () => {
+      open(pollId);
+      await typeAtEnd('Name of the poll', ' Or ');
+      expect(titleOf(pollId)).toBe('Which harbour? Or');
+      session.catalogue.transact(catalogue => renameDocument(catalogue, pollId, 'Which pier?'));
+      await expect.element(page.getByRole('link', { name: 'Which pier?' })).toBeVisible();
+      await userEvent.keyboard('bay');
+      await expect.element(textbox('Name of the poll')).toHaveValue('Which harbour? Or bay');
+      await button('Review').click();
+      await expect.element(button('Restore Which pier?')).toBeVisible();
+      expect(await accessibilityFaults()).toEqual([]);
+      await button('Restore Which pier?').click();
+      await expect.poll(() => [titleOf(pollId), review()]).toEqual(['Which pier?', []]);
+    },
+  );
 
-  test('belongs to one document, and its draft waits there', async () => {
+  test('belongs to one document, and its draft waits there', { tags: 'rest' }, async () => {
     open(pollId);
     await typeAtEnd('Add an answer', 'East');
     location.hash = documentHref(session.spaceId, otherPollId);
@@ -132,7 +136,7 @@ describe('a field', () => {
     ]);
   });
 
-  test('for renaming restores the title on Escape', async () => {
+  test('for renaming restores the title on Escape', { tags: 'rest' }, async () => {
     open(pollId);
     await choose('North: more', 'Rename');
     await expectFocus(textbox('Answer'));
@@ -146,7 +150,7 @@ describe('a field', () => {
 describe('undo', () => {
   test(
     'takes back adding, renaming, moving and deleting one by one, and redo repeats them',
-    { tags: 'rest' },
+    { tags: 'slow' },
     async () => {
       open(boardId);
       const states = [columns()];
@@ -171,7 +175,7 @@ describe('undo', () => {
     },
   );
 
-  test('leaves alone what someone else has changed since', async () => {
+  test('leaves alone what someone else has changed since', { tags: 'rest' }, async () => {
     open(pollId);
     await typeAtEnd('Name of the poll', '!{Enter}');
     session.catalogue.transact(catalogue => renameDocument(catalogue, pollId, 'Which pier?'));
@@ -181,7 +185,7 @@ describe('undo', () => {
 
   test(
     'a deleted card comes back by the notice, or from the list even if its column is gone',
-    { tags: 'rest' },
+    { tags: 'slow' },
     async () => {
       open(boardId);
       await button('cloth').click();
@@ -202,29 +206,33 @@ describe('undo', () => {
 });
 
 describe('what others voted for', () => {
-  test('is renamed only after a question, which survives a reload; they are told, and a trace stays', async () => {
-    votes(bo, 0);
-    open(pollId);
-    await choose('North: more', 'Rename');
-    await expectFocus(textbox('Answer'));
-    await userEvent.keyboard('West{Enter}');
-    await expect.element(page.getByText('Bo has voted for it.')).toBeVisible();
-    await button('Keep the name').click();
-    await choose('North: more', 'Rename');
-    await expectFocus(textbox('Answer'));
-    await userEvent.keyboard('East');
-    expect([poll().answers[0]?.title, review()]).toEqual(['North', []]);
-    reopen(pollId);
-    await expect.element(textbox('Answer')).toHaveValue('East');
-    await userEvent.keyboard('{Enter}');
-    await button('Rename it').click();
-    await expect
-      .element(page.getByText('This was “North” when Bo voted for it. Yoko renamed it.'))
-      .toBeVisible();
-    expect(review()).toMatchObject([{ type: 'notice', to: bo.deviceId }]);
-  });
+  test(
+    'is renamed only after a question, which survives a reload; they are told, and a trace stays',
+    { tags: 'rest' },
+    async () => {
+      votes(bo, 0);
+      open(pollId);
+      await choose('North: more', 'Rename');
+      await expectFocus(textbox('Answer'));
+      await userEvent.keyboard('West{Enter}');
+      await expect.element(page.getByText('Bo has voted for it.')).toBeVisible();
+      await button('Keep the name').click();
+      await choose('North: more', 'Rename');
+      await expectFocus(textbox('Answer'));
+      await userEvent.keyboard('East');
+      expect([poll().answers[0]?.title, review()]).toEqual(['North', []]);
+      reopen(pollId);
+      await expect.element(textbox('Answer')).toHaveValue('East');
+      await userEvent.keyboard('{Enter}');
+      await button('Rename it').click();
+      await expect
+        .element(page.getByText('This was “North” when Bo voted for it. Yoko renamed it.'))
+        .toBeVisible();
+      expect(review()).toMatchObject([{ type: 'notice', to: bo.deviceId }]);
+    },
+  );
 
-  test('the question itself asks too, also in the list of documents', async () => {
+  test('the question itself asks too, also in the list of documents', { tags: 'rest' }, async () => {
     votes(bo, 0);
     open(pollId);
     await choose('Which harbour?: more', 'Rename');
@@ -234,25 +242,29 @@ describe('what others voted for', () => {
     await expect.element(page.getByText('This was “Which harbour?” when Bo voted for it.')).toBeVisible();
   });
 
-  test('a change of the rules asks, and says whose vote waits without blaming them', async () => {
-    session.valuesOf(pollId).transact(document => setSeveral(document, true));
-    votes(bo, 0);
-    votes(bo, 1);
-    open(pollId);
-    await choose('Poll options', 'Allow one choice only');
-    await button('Change them').click();
-    await expect
-      .element(page.getByText('Bo chose North and South, and this poll now takes one choice.'))
-      .toBeVisible();
-    await expect.element(page.getByText('Yoko allowed one choice only after voting began.')).toBeVisible();
-    expect(review()).toMatchObject([{ type: 'notice', to: bo.deviceId }]);
-    await undo();
-    await expect.element(button('South, 1 vote: Bo')).toBeVisible();
-  });
+  test(
+    'a change of the rules asks, and says whose vote waits without blaming them',
+    { tags: 'rest' },
+    async () => {
+      session.valuesOf(pollId).transact(document => setSeveral(document, true));
+      votes(bo, 0);
+      votes(bo, 1);
+      open(pollId);
+      await choose('Poll options', 'Allow one choice only');
+      await button('Change them').click();
+      await expect
+        .element(page.getByText('Bo chose North and South, and this poll now takes one choice.'))
+        .toBeVisible();
+      await expect.element(page.getByText('Yoko allowed one choice only after voting began.')).toBeVisible();
+      expect(review()).toMatchObject([{ type: 'notice', to: bo.deviceId }]);
+      await undo();
+      await expect.element(button('South, 1 vote: Bo')).toBeVisible();
+    },
+  );
 });
 
 describe('people', () => {
-  test('two devices of one person have one vote, which either can change', async () => {
+  test('two devices of one person have one vote, which either can change', { tags: 'rest' }, async () => {
     (await session.group.loadPersons()).ours = [device(0), device(1)];
     votes({ deviceId: device(1), name: 'Old name', colour: 1 }, 0);
     open(pollId);
@@ -262,17 +274,21 @@ describe('people', () => {
     await expect.element(button('South, 1 vote: Yoko')).toBeVisible();
   });
 
-  test('a guest is asked for a name at the first vote, and it shows on earlier votes and cards', async () => {
-    session.setProfile({ name: 'Amber Brook', colour: 1 });
-    const [card] = readBoard(session.valuesOf(boardId).document).columns[0]!.cards;
-    const guest = { deviceId: device(0), ...session.profile() };
-    session.valuesOf(boardId).transact(assign(card!.id, guest, true, new Directory()));
-    await page.viewport(390, 780);
-    open(pollId);
-    await button(/^North, /).click();
-    await textbox('Vote under the name').fill('Benedikt');
-    await expect.element(button('North, 1 vote: Benedikt')).toBeVisible();
-    location.hash = documentHref(session.spaceId, boardId);
-    await expect.element(button('cloth, Benedikt')).toBeVisible();
-  });
+  test(
+    'a guest is asked for a name at the first vote, and it shows on earlier votes and cards',
+    { tags: 'rest' },
+    async () => {
+      session.setProfile({ name: 'Amber Brook', colour: 1 });
+      const [card] = readBoard(session.valuesOf(boardId).document).columns[0]!.cards;
+      const guest = { deviceId: device(0), ...session.profile() };
+      session.valuesOf(boardId).transact(assign(card!.id, guest, true, new Directory()));
+      await page.viewport(390, 780);
+      open(pollId);
+      await button(/^North, /).click();
+      await textbox('Vote under the name').fill('Benedikt');
+      await expect.element(button('North, 1 vote: Benedikt')).toBeVisible();
+      location.hash = documentHref(session.spaceId, boardId);
+      await expect.element(button('cloth, Benedikt')).toBeVisible();
+    },
+  );
 });

@@ -67,7 +67,7 @@ test('a card called as it likes comes back as just that', () => {
   expect(literal('Ana, at 9:20 (Pier 2)')).toBe('Ana, at 9:20 (Pier 2)');
 });
 
-test('any title is that title in a heading, a list and a table, for every reader', { tags: 'rest' }, () => {
+test('any title is that title in a heading, a list and a table, for every reader', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(text, written => {
       const title = cleanTitle(written);

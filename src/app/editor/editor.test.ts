@@ -43,7 +43,7 @@ function open(text = ''): {
   return { page, editor, view, root: host, titles };
 }
 
-test('what is typed reaches the page, with the caret', async () => {
+test('what is typed reaches the page, with the caret', { tags: 'rest' }, async () => {
   const { page, editor, titles } = open();
   editor.focus();
   await userEvent.keyboard('# Hi');
@@ -91,7 +91,7 @@ test('an edit by another moves neither caret nor sight, and is not reported back
   expect(page.edits).toEqual([]);
 });
 
-test('undo and redo affect only one’s own edits', async () => {
+test('undo and redo affect only one’s own edits', { tags: 'rest' }, async () => {
   const { page, editor } = open();
   editor.focus();
   await userEvent.keyboard('mine');
@@ -143,38 +143,46 @@ test('another’s caret and selection are drawn in their place, with a name', as
   expect(Math.abs(caret.left + 1 - view.coordsAtPos(7)!.left)).toBeLessThan(2);
 });
 
-test('a box ticks by click and by Mod-Enter, and each tick is an edit of one character', async () => {
-  const { page, editor, view, root } = open('- [ ] radios\n- [x] boat');
-  const boxes = (): HTMLInputElement[] => [...root.querySelectorAll<HTMLInputElement>('.md-box')];
-  expect(boxes().map(box => box.checked)).toEqual([false, true]);
-  await userEvent.click(boxes()[0]!);
-  expect(page.text()).toBe('- [x] radios\n- [x] boat');
-  expect(page.edits).toEqual([[{ from: 3, to: 4, insert: 'x' }]]);
-  editor.focus();
-  view.dispatch({ selection: { anchor: view.state.doc.length } });
-  await userEvent.keyboard('{ControlOrMeta>}{Enter}{/ControlOrMeta}');
-  expect(page.text()).toBe('- [x] radios\n- [ ] boat');
-  page.receive([{ from: 3, to: 4, insert: ' ' }]);
-  expect(boxes().map(box => box.checked)).toEqual([false, false]);
-});
+test(
+  'a box ticks by click and by Mod-Enter, and each tick is an edit of one character',
+  { tags: 'rest' },
+  async () => {
+    const { page, editor, view, root } = open('- [ ] radios\n- [x] boat');
+    const boxes = (): HTMLInputElement[] => [...root.querySelectorAll<HTMLInputElement>('.md-box')];
+    expect(boxes().map(box => box.checked)).toEqual([false, true]);
+    await userEvent.click(boxes()[0]!);
+    expect(page.text()).toBe('- [x] radios\n- [x] boat');
+    expect(page.edits).toEqual([[{ from: 3, to: 4, insert: 'x' }]]);
+    editor.focus();
+    view.dispatch({ selection: { anchor: view.state.doc.length } });
+    await userEvent.keyboard('{ControlOrMeta>}{Enter}{/ControlOrMeta}');
+    expect(page.text()).toBe('- [x] radios\n- [ ] boat');
+    page.receive([{ from: 3, to: 4, insert: ' ' }]);
+    expect(boxes().map(box => box.checked)).toEqual([false, false]);
+  },
+);
 
-test('a slash at the beginning of a line offers blocks, filters them, and leaves any other slash alone', async () => {
-  const { page, editor, root } = open();
-  const options = (): string[] =>
-    [...root.querySelectorAll('[role=option]')].map(option => option.textContent);
-  editor.focus();
-  await userEvent.keyboard('/');
-  await eventually(() => expect(options().length).toBeGreaterThan(8));
-  await userEvent.keyboard('che');
-  await eventually(() => expect(options()).toEqual(['Checklist']));
-  await userEvent.keyboard('{Enter}radios');
-  expect(page.text()).toBe('- [ ] radios');
-  await userEvent.keyboard('{Enter}{Enter}/{ArrowDown}{Enter}Supper');
-  expect(page.text()).toBe('- [ ] radios\n\n## Supper');
-  await userEvent.keyboard('{Enter}/{Escape}and 1/2 or/and');
-  expect(page.text()).toBe('- [ ] radios\n\n## Supper\n/and 1/2 or/and');
-  expect(options()).toEqual([]);
-});
+test(
+  'a slash at the beginning of a line offers blocks, filters them, and leaves any other slash alone',
+  { tags: 'rest' },
+  async () => {
+    const { page, editor, root } = open();
+    const options = (): string[] =>
+      [...root.querySelectorAll('[role=option]')].map(option => option.textContent);
+    editor.focus();
+    await userEvent.keyboard('/');
+    await eventually(() => expect(options().length).toBeGreaterThan(8));
+    await userEvent.keyboard('che');
+    await eventually(() => expect(options()).toEqual(['Checklist']));
+    await userEvent.keyboard('{Enter}radios');
+    expect(page.text()).toBe('- [ ] radios');
+    await userEvent.keyboard('{Enter}{Enter}/{ArrowDown}{Enter}Supper');
+    expect(page.text()).toBe('- [ ] radios\n\n## Supper');
+    await userEvent.keyboard('{Enter}/{Escape}and 1/2 or/and');
+    expect(page.text()).toBe('- [ ] radios\n\n## Supper\n/and 1/2 or/and');
+    expect(options()).toEqual([]);
+  },
+);
 
 test('a link leads only where links may', () => {
   expect(safeHref('https://example.org/a')).toBe('https://example.org/a');
@@ -191,15 +199,19 @@ test('a link leads only where links may', () => {
     expect(safeHref(hostile)).toBeUndefined();
 });
 
-test('the caret blinks, stays while people type, and no animation makes the page draw', async () => {
-  const { view, root } = open('Words');
-  view.focus();
-  const layer = root.querySelector<HTMLElement>('.cm-cursorLayer')!;
-  await eventually(() => expect(layer.style.visibility).toBe('hidden'));
-  expect(root.querySelector('.cm-editor')!.getAnimations({ subtree: true })).toEqual([]);
-  view.dispatch({ changes: { from: 0, insert: 'a' } });
-  expect(layer.style.visibility).toBe('');
-  view.contentDOM.blur();
-  await eventually(() => expect(view.hasFocus).toBe(false));
-  expect(layer.style.visibility).toBe('');
-});
+test(
+  'the caret blinks, stays while people type, and no animation makes the page draw',
+  { tags: 'rest' },
+  async () => {
+    const { view, root } = open('Words');
+    view.focus();
+    const layer = root.querySelector<HTMLElement>('.cm-cursorLayer')!;
+    await eventually(() => expect(layer.style.visibility).toBe('hidden'));
+    expect(root.querySelector('.cm-editor')!.getAnimations({ subtree: true })).toEqual([]);
+    view.dispatch({ changes: { from: 0, insert: 'a' } });
+    expect(layer.style.visibility).toBe('');
+    view.contentDOM.blur();
+    await eventually(() => expect(view.hasFocus).toBe(false));
+    expect(layer.style.visibility).toBe('');
+  },
+);

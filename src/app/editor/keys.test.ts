@@ -63,7 +63,7 @@ test.each([
     '| a | b |{Enter}| --- | --- |{Enter}|  |  |{ArrowUp}{ArrowUp}{Home}{Tab}1{Tab}2{Tab}3',
     '| a1 | b2 |\n| --- | --- |\n| 3 |  |',
   ],
-])('what is typed after Tab in %s stays on the page', async (_, keys, text) => {
+])('what is typed after Tab in %s stays on the page', { tags: 'rest' }, async (_, keys, text) => {
   const { page } = open('|');
   await userEvent.keyboard(keys);
   expect(page.text()).toBe(text);

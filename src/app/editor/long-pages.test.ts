@@ -54,7 +54,7 @@ const lines = (length: number, line = 'some words\n'): string =>
 describe('what a page takes', () => {
   test.each(['paste', 'drop'] as const)(
     'as much as stays quick by %s, and nothing of more',
-    { tags: 'rest' },
+    { tags: 'slow' },
     type => {
       const { page, said, give } = open('here: ');
       give(type, lines(pageLengthMax));
@@ -72,7 +72,7 @@ describe('what a page takes', () => {
 
   test(
     'what others make longer while it is open is shown as plain words from then on, at the same caret',
-    { tags: 'rest' },
+    { tags: 'slow' },
     async () => {
       const { page, editor, said } = open('# words\nmine');
       editor.focus();
@@ -86,7 +86,7 @@ describe('what a page takes', () => {
     },
   );
 
-  test('what others made longer is shown as plain words, and written on', { tags: 'rest' }, async () => {
+  test('what others made longer is shown as plain words, and written on', { tags: 'slow' }, async () => {
     const { page, editor, said } = open(lines(2 * pageLengthMax + 1, '# words\n'));
     expect(said).toEqual(['long']);
     expect(editor.view.contentDOM.querySelector('.md-h1')).toBeNull();
@@ -100,17 +100,21 @@ test.each([
   ['a paragraph', 'a\n'],
   ['a table', '| a | b |\n|---|---|\n'],
   ['a quote', '> said\n'],
-])('%s of any length is read in stretches, so that a key has one of them read again', (_, line) => {
-  const tree = language.parser.parse(lines(500_000, line));
-  let longest = 0;
-  tree.iterate({
-    enter: ({ name, from, to }) => {
-      if (name === 'Paragraph' || name === 'Table') longest = Math.max(longest, to - from);
-    },
-  });
-  expect(longest).toBeGreaterThan(10_000);
-  expect(longest).toBeLessThan(70_000);
-});
+])(
+  '%s of any length is read in stretches, so that a key has one of them read again',
+  { tags: 'rest' },
+  (_, line) => {
+    const tree = language.parser.parse(lines(500_000, line));
+    let longest = 0;
+    tree.iterate({
+      enter: ({ name, from, to }) => {
+        if (name === 'Paragraph' || name === 'Table') longest = Math.max(longest, to - from);
+      },
+    });
+    expect(longest).toBeGreaterThan(10_000);
+    expect(longest).toBeLessThan(70_000);
+  },
+);
 
 test('of a quote of ten thousand lines those in sight are looked at', async () => {
   const { editor } = open(lines(100_000, '> said so\n'));

@@ -52,7 +52,7 @@ test.each([
   expect(page.text()).toBe(text);
 });
 
-test('a long page keeps its markup whole when all is replaced', { tags: 'rest' }, () => {
+test('a long page keeps its markup whole when all is replaced', { tags: 'slow' }, () => {
   const filler = `${'word '.repeat(200)}\n\n`;
   const { page, view } = open(`a **x** ${filler}`.repeat(150));
   view.dispatch(replacing(view.state, matchesIn(view.state, { text: 'x', matchesCase: false }), ''));

@@ -113,33 +113,46 @@ describe('a space as files', () => {
     box.remove();
   });
 
-  test('documents that share a name longer than a file’s have files of their own', async () => {
-    const session = new PlainSession();
-    const title = 'Minutes '.repeat(15).trim();
-    const documents = Array.from({ length: 300 }, (_, n) => listed(id(n + 1), 'page', title));
-    const { blob } = await exportSpace(session, 'Harbour', documents, 'markdown');
-    const names = Object.keys(unzipSync(new Uint8Array(await blob.arrayBuffer()))).filter(name =>
-      name.endsWith('.md'),
-    );
-    expect(names).toHaveLength(300);
-    expect(names.at(-1)).toMatch(/^(Minutes )+300\.md$/);
-  });
+  test(
+    'documents that share a name longer than a file’s have files of their own',
+    { tags: 'rest' },
+    async () => {
+      const session = new PlainSession();
+      const title = 'Minutes '.repeat(15).trim();
+      const documents = Array.from({ length: 300 }, (_, n) => listed(id(n + 1), 'page', title));
+      const { blob } = await exportSpace(session, 'Harbour', documents, 'markdown');
+      const names = Object.keys(unzipSync(new Uint8Array(await blob.arrayBuffer()))).filter(name =>
+        name.endsWith('.md'),
+      );
+      expect(names).toHaveLength(300);
+      expect(names.at(-1)).toMatch(/^(Minutes )+300\.md$/);
+    },
+  );
 
-  test('HTML: each file has its pictures in it and a policy that lets nothing run', async () => {
-    const { session, documents } = await furnished();
-    const { blob } = await exportSpace(session, 'Harbour', documents, 'html');
-    const files = unzipSync(new Uint8Array(await blob.arrayBuffer()));
-    const page = new DOMParser().parseFromString(strFromU8(files['Plan.html']!), 'text/html');
-    expect(page.title).toBe('Plan');
-    expect(page.querySelector('meta[http-equiv]')?.getAttribute('content')).toContain("default-src 'none'");
-    expect(page.querySelector('img')?.getAttribute('src')).toMatch(/^data:image\/webp;base64,/);
-    expect(page.querySelector('img')?.alt).toBe('the pier');
-    expect(page.querySelector('td:last-child')?.getAttribute('align')).toBe('right');
-    expect([...page.querySelectorAll('th, td')].map(cell => cell.textContent)).toEqual(['a', 'b', '1', '2']);
-    expect(page.querySelector<HTMLInputElement>('li input')?.checked).toBe(true);
-  });
+  test(
+    'HTML: each file has its pictures in it and a policy that lets nothing run',
+    { tags: 'rest' },
+    async () => {
+      const { session, documents } = await furnished();
+      const { blob } = await exportSpace(session, 'Harbour', documents, 'html');
+      const files = unzipSync(new Uint8Array(await blob.arrayBuffer()));
+      const page = new DOMParser().parseFromString(strFromU8(files['Plan.html']!), 'text/html');
+      expect(page.title).toBe('Plan');
+      expect(page.querySelector('meta[http-equiv]')?.getAttribute('content')).toContain("default-src 'none'");
+      expect(page.querySelector('img')?.getAttribute('src')).toMatch(/^data:image\/webp;base64,/);
+      expect(page.querySelector('img')?.alt).toBe('the pier');
+      expect(page.querySelector('td:last-child')?.getAttribute('align')).toBe('right');
+      expect([...page.querySelectorAll('th, td')].map(cell => cell.textContent)).toEqual([
+        'a',
+        'b',
+        '1',
+        '2',
+      ]);
+      expect(page.querySelector<HTMLInputElement>('li input')?.checked).toBe(true);
+    },
+  );
 
-  test('JSON: what people see, whole, and one document alone is the same', async () => {
+  test('JSON: what people see, whole, and one document alone is the same', { tags: 'rest' }, async () => {
     const { session, documents, address } = await furnished();
     const { name, blob } = await exportSpace(session, 'Harbour', documents, 'json');
     expect(name).toBe('Harbour.json');

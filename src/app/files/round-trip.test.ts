@@ -50,7 +50,7 @@ function outlineOf(session: PlainSession, format: string): string[] {
 
 test.each(['markdown', 'json', 'html'] as const)(
   'a space that is exported as %s comes back the same',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async format => {
     await fc.assert(
       fc.asyncProperty(space, async ({ folders, pages }) => {

@@ -81,7 +81,7 @@ test('in a workbook text is text, a number a number, and a date a date of the pe
   expect(rows[10]?.[0]).toEqual({ type: 's', value: '_x0041_ <b> & "é"' });
 });
 
-test('a long table is packed without a Worker', { tags: 'rest' }, async () => {
+test('a long table is packed without a Worker', { tags: 'slow' }, async () => {
   const words = Array.from({ length: 20_000 }, (_, n) => [`Card ${String(n)} ${'x'.repeat(n % 40)}`]);
   const started: string[] = [];
   const { Worker } = globalThis;

@@ -78,7 +78,7 @@ afterEach(() => {
 
 test(
   'a picture gets small enough whatever it is, and what no browser reads is told from it',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     await shrunk(await drawn('image/png', 1400, 1400, noise));
     expect(await shrink(new Blob(['no picture']))).toEqual({ ok: false, reason: 'unreadable' });
@@ -95,7 +95,7 @@ test.each([
   ['a long screenshot', 1080, 4500, 800],
   ['a wide plan', 9000, 1000, 400],
   ['a photograph', 4000, 3000, 1200],
-])('%s keeps a shorter side that can be read', async (_name, width, height, least) => {
+])('%s keeps a shorter side that can be read', { tags: 'rest' }, async (_name, width, height, least) => {
   const { info } = await shrunk(await drawn('image/png', width, height, halves));
   expect(Math.min(info.width, info.height)).toBeGreaterThanOrEqual(least);
   expect(info.width / info.height).toBeCloseTo(width / height, 1);
@@ -103,7 +103,7 @@ test.each([
 
 test.each([8000, 20_000])(
   'one of 1080 × %i comes in parts that can be read, and nothing is missing',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async whole => {
     const rows: Draw = (context, width, height) => {
       for (let n = 0; n < 20; n++) {
@@ -125,7 +125,7 @@ describe('if a canvas writes no WebP', () => {
   test.each([
     ['small', 200],
     ['large', 1500],
-  ])('what is transparent stays so, %s', async (_size, edge) => {
+  ])('what is transparent stays so, %s', { tags: 'rest' }, async (_size, edge) => {
     withoutWebp();
     const { bytes, info } = await here(await drawn('image/png', edge, edge, withHole));
     expect(info.type).toBe('image/png');
@@ -140,21 +140,25 @@ describe('if a canvas writes no WebP', () => {
   });
 });
 
-test('a browser that keeps pages from reading what they draw gives no false picture', async () => {
-  const large = await drawn('image/png', 1500, 1500, noise);
-  const small = await drawn('image/png', 20, 30, halves);
-  const { getImageData } = OffscreenCanvasRenderingContext2D.prototype;
-  vi.spyOn(OffscreenCanvasRenderingContext2D.prototype, 'getImageData').mockImplementation(function (
-    this: OffscreenCanvasRenderingContext2D,
-    ...place
-  ) {
-    const data = getImageData.apply(this, place);
-    data.data.fill(255);
-    return data;
-  });
-  expect(await fitImage(new Blob([large]))).toEqual({ ok: false, reason: 'blocked' });
-  expect(await fitImage(new Blob([small]))).toMatchObject({ ok: true, parts: [small] });
-});
+test(
+  'a browser that keeps pages from reading what they draw gives no false picture',
+  { tags: 'rest' },
+  async () => {
+    const large = await drawn('image/png', 1500, 1500, noise);
+    const small = await drawn('image/png', 20, 30, halves);
+    const { getImageData } = OffscreenCanvasRenderingContext2D.prototype;
+    vi.spyOn(OffscreenCanvasRenderingContext2D.prototype, 'getImageData').mockImplementation(function (
+      this: OffscreenCanvasRenderingContext2D,
+      ...place
+    ) {
+      const data = getImageData.apply(this, place);
+      data.data.fill(255);
+      return data;
+    });
+    expect(await fitImage(new Blob([large]))).toEqual({ ok: false, reason: 'blocked' });
+    expect(await fitImage(new Blob([small]))).toMatchObject({ ok: true, parts: [small] });
+  },
+);
 
 describe('what stands beside a picture', () => {
   const place = 'GPS 48.2082 N 16.3738 E';
@@ -278,7 +282,7 @@ describe('what moves', () => {
   const random = new SeededRandom('noise');
   const noise = (length: number): number[] => Array.from({ length }, () => random.below(4));
 
-  test('a GIF that is too large gets smaller, and goes on moving for as long', { tags: 'rest' }, async () => {
+  test('a GIF that is too large gets smaller, and goes on moving for as long', { tags: 'slow' }, async () => {
     const frames = Array.from({ length: 24 }, () => noise(300 * 200));
     const source = gif(300, 200, frames);
     const { bytes, isStilled, info } = await shrunk(source, 'image/gif');
@@ -309,7 +313,7 @@ describe('what moves', () => {
     expect([isStilled, info.width]).toEqual([true, 300]);
   });
 
-  test('a GIF that is cut short or damaged throws nothing', async () => {
+  test('a GIF that is cut short or damaged throws nothing', { tags: 'rest' }, async () => {
     const source = gif(30, 20, [
       Array.from({ length: 600 }, (_, n) => n % 4),
       Array.from({ length: 600 }, () => 1),

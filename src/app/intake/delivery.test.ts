@@ -52,6 +52,7 @@ test.each(samples)(
 
 test.each(tables)(
   'a table of $from becomes a board, and leaves with all its cells',
+  { tags: 'rest' },
   async ({ path, bytes, cards, csv }) => {
     const { session, outcome } = await deliver([brought(path, bytes)]);
     const { columns } = readBoard(session.valuesOf(outcome.became[0]!.documentId).document);
@@ -62,54 +63,62 @@ test.each(tables)(
   },
 );
 
-test('web pages bring their pictures and their links to each other, and what is missing is said', async () => {
-  const html = `<h1>Trip</h1><script>document.title = 'ran'</script>
+test(
+  'web pages bring their pictures and their links to each other, and what is missing is said',
+  { tags: 'rest' },
+  async () => {
+    const html = `<h1>Trip</h1><script>document.title = 'ran'</script>
     <p><a href="Trip/Packing%20list.html">Packing</a> <a href="javascript:alert(1)">no link</a></p>
     <p><img alt="beside" src="images/a dot (1).png"></p>
     <p><img alt='within' src='data:image/png;base64,${redDotData.replace(/.{40}/g, '$&\n')}'></p>
     <p><img alt="far" src="https://example.org/a.png"> <img alt="gone" src="file:///C:/clip.png"></p>`;
-  const { session, outcome } = await deliver([
-    brought('Trip.html', html),
-    brought('Trip/Packing list.html', '<p>Rope</p>'),
-    brought('images/a dot (1).png', greyDot),
-    brought('Trip_files/filelist.xml', '<xml/>'),
-    brought('app.html', '<div id="app"></div><script src="app.js"></script>'),
-  ]);
-  const [trip, packing] = ['Trip', 'Packing list'].map(name =>
-    outcome.became.find(one => one.title === name)!,
-  );
-  expect(
-    session
-      .pageOf(trip!.documentId)
-      .text()
-      .replace(/(!\[\w+\]\(peerloom:)\w+/g, '$1…'),
-  ).toBe(
-    `# Trip\n\n[Packing](peerloom:${packing!.documentId}) no link\n\n![beside](peerloom:…)\n\n![within](peerloom:…)\n\n![far](https://example.org/a.png) gone\n`,
-  );
-  expect(trip!.flaws).toEqual([
-    { type: 'pictures-elsewhere', count: 1 },
-    { type: 'pictures-missing', count: 1 },
-  ]);
-  expect(outcome.leftOut).toEqual([
-    { path: 'Trip_files/filelist.xml', reason: 'hidden' },
-    { path: 'app.html', reason: 'web-page' },
-  ]);
-  expect(document.title).not.toBe('ran');
-});
+    const { session, outcome } = await deliver([
+      brought('Trip.html', html),
+      brought('Trip/Packing list.html', '<p>Rope</p>'),
+      brought('images/a dot (1).png', greyDot),
+      brought('Trip_files/filelist.xml', '<xml/>'),
+      brought('app.html', '<div id="app"></div><script src="app.js"></script>'),
+    ]);
+    const [trip, packing] = ['Trip', 'Packing list'].map(name =>
+      outcome.became.find(one => one.title === name)!,
+    );
+    expect(
+      session
+        .pageOf(trip!.documentId)
+        .text()
+        .replace(/(!\[\w+\]\(peerloom:)\w+/g, '$1…'),
+    ).toBe(
+      `# Trip\n\n[Packing](peerloom:${packing!.documentId}) no link\n\n![beside](peerloom:…)\n\n![within](peerloom:…)\n\n![far](https://example.org/a.png) gone\n`,
+    );
+    expect(trip!.flaws).toEqual([
+      { type: 'pictures-elsewhere', count: 1 },
+      { type: 'pictures-missing', count: 1 },
+    ]);
+    expect(outcome.leftOut).toEqual([
+      { path: 'Trip_files/filelist.xml', reason: 'hidden' },
+      { path: 'app.html', reason: 'web-page' },
+    ]);
+    expect(document.title).not.toBe('ran');
+  },
+);
 
-test('a page that was exported as HTML comes back with its text and its picture', async () => {
-  const page = `# Plan\n\nA **bold** [link](https://example.org/).\n\n- [x] Boat\n- [ ] Fish\n\n![red](data:image/png;base64,${redDotData})\n`;
-  const first = await deliver([brought('Plan.md', page)]);
-  const [became] = first.outcome.became;
-  const second = await deliver([
-    brought('Plan.html', (await exported(first.session, became!, 'html')).slice()),
-  ]);
-  expect(second.session.pageOf(second.outcome.became[0]!.documentId).text()).toBe(
-    first.session.pageOf(became!.documentId).text(),
-  );
-});
+test(
+  'a page that was exported as HTML comes back with its text and its picture',
+  { tags: 'rest' },
+  async () => {
+    const page = `# Plan\n\nA **bold** [link](https://example.org/).\n\n- [x] Boat\n- [ ] Fish\n\n![red](data:image/png;base64,${redDotData})\n`;
+    const first = await deliver([brought('Plan.md', page)]);
+    const [became] = first.outcome.became;
+    const second = await deliver([
+      brought('Plan.html', (await exported(first.session, became!, 'html')).slice()),
+    ]);
+    expect(second.session.pageOf(second.outcome.became[0]!.documentId).text()).toBe(
+      first.session.pageOf(became!.documentId).text(),
+    );
+  },
+);
 
-test('a page with pictures that was exported comes back as it was', async () => {
+test('a page with pictures that was exported comes back as it was', { tags: 'rest' }, async () => {
   const page = `# Photos\n\n![dot](dot.png)\n\n![red](data:image/png;base64,${redDotData})\n`;
   const first = await deliver([brought('Photos.md', page), brought('dot.png', greyDot)]);
   const [became] = first.outcome.became;
@@ -123,16 +132,20 @@ test('a page with pictures that was exported comes back as it was', async () => 
   expect(second.outcome).toMatchObject({ leftOut: [], end: 'whole' });
 });
 
-test('a picture that no browser can read leaves its place in the text, and is named', async () => {
-  const text = '# A\n\n![broken](broken.png) end\n';
-  const { session, outcome } = await deliver([brought('a.md', text), brought('broken.png', 'no picture')]);
-  expect(session.pageOf(outcome.became[0]!.documentId).text()).toBe(text);
-  expect(outcome.became[0]?.flaws).toEqual([{ type: 'pictures-unreadable', count: 1 }]);
-});
+test(
+  'a picture that no browser can read leaves its place in the text, and is named',
+  { tags: 'rest' },
+  async () => {
+    const text = '# A\n\n![broken](broken.png) end\n';
+    const { session, outcome } = await deliver([brought('a.md', text), brought('broken.png', 'no picture')]);
+    expect(session.pageOf(outcome.became[0]!.documentId).text()).toBe(text);
+    expect(outcome.became[0]?.flaws).toEqual([{ type: 'pictures-unreadable', count: 1 }]);
+  },
+);
 
 test(
   'a list is added to the board, the poll or the sheet that it is dropped on',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const session = new PlainSession();
     const documentId = 'ab'.repeat(16) as ImportedDocument['documentId'];
@@ -147,7 +160,7 @@ test(
   },
 );
 
-test('what came in can be stopped, and taken back', async () => {
+test('what came in can be stopped, and taken back', { tags: 'rest' }, async () => {
   const files = Array.from({ length: 40 }, (_, n) => brought(`${String(n)}.md`, `Note ${String(n)}`));
   const session = new PlainSession();
   const delivery: Delivery = new Delivery({
@@ -165,7 +178,7 @@ test('what came in can be stopped, and taken back', async () => {
   expect(listed()).toBe(1);
 });
 
-test('thousands of cards come in groups that fit into a batch', { tags: 'rest' }, async () => {
+test('thousands of cards come in groups that fit into a batch', { tags: 'slow' }, async () => {
   const rows = Array.from({ length: 3000 }, (_, n) => `Card ${String(n)},"${'words '.repeat(20)}"`);
   const totals = new Set<number>();
   const { session, outcome } = await deliver([brought('many.csv', `Name,Notes\n${rows.join('\n')}`)], {
@@ -178,15 +191,19 @@ test('thousands of cards come in groups that fit into a batch', { tags: 'rest' }
   expect(columns[0]?.cards).toHaveLength(3000);
 });
 
-test('taking an import back removes its folders, but not one that holds something else', async () => {
-  const { session, outcome } = await deliver(
-    ['a/b/1.md', 'a/c/2.md', 'd/e/3.md'].map(path => brought(path, 'x')),
-  );
-  const { document } = session.catalogue;
-  const folders = () =>
-    rowsOf(document, readCatalogue(document, session.firstPage).documents).flatMap(row => row.folder ?? []);
-  const kept = folders().find(({ title }) => title === 'c')!;
-  session.catalogue.transact(catalogue => moveInto(catalogue, session.firstPage, kept.id));
-  takeBack(session, outcome);
-  expect(folders().map(({ title }) => title)).toEqual(['a', 'c']);
-});
+test(
+  'taking an import back removes its folders, but not one that holds something else',
+  { tags: 'rest' },
+  async () => {
+    const { session, outcome } = await deliver(
+      ['a/b/1.md', 'a/c/2.md', 'd/e/3.md'].map(path => brought(path, 'x')),
+    );
+    const { document } = session.catalogue;
+    const folders = () =>
+      rowsOf(document, readCatalogue(document, session.firstPage).documents).flatMap(row => row.folder ?? []);
+    const kept = folders().find(({ title }) => title === 'c')!;
+    session.catalogue.transact(catalogue => moveInto(catalogue, session.firstPage, kept.id));
+    takeBack(session, outcome);
+    expect(folders().map(({ title }) => title)).toEqual(['a', 'c']);
+  },
+);

@@ -119,7 +119,7 @@ test('what Peerloom exported as JSON comes back, votes and bookings as text', as
 });
 
 describe('hostile files', () => {
-  test('each is named with its reason, and the others come in', async () => {
+  test('each is named with its reason, and the others come in', { tags: 'rest' }, async () => {
     const broken = zip({ 'a.md': strToU8('words '.repeat(100)) });
     broken.fill(0xff, 36, 42);
     const nested = [1, 2, 3, 4].reduce(inner => zip({ 'in.zip': inner }), zip({ 'deep.md': strToU8('x') }));

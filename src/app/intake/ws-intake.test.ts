@@ -35,7 +35,7 @@ const titles = ({ catalogue, firstPage }: PlainSession) =>
 
 test.each(['light', 'dark'])(
   'the summary is accessible, wide and on a phone, %s',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async scheme => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await open();
@@ -48,7 +48,7 @@ test.each(['light', 'dark'])(
   },
 );
 
-test('one file that comes in well opens, and everything can be deleted again', { tags: 'rest' }, async () => {
+test('one file that comes in well opens, and everything can be deleted again', { tags: 'slow' }, async () => {
   const session = await open();
   drop(list(), new File(['Dig'], 'Garden.md'));
   await expect.element(page.getByText('“Garden” is here.')).toBeVisible();
@@ -59,7 +59,7 @@ test('one file that comes in well opens, and everything can be deleted again', {
   expect(titles(session)).toEqual(['', 'Garden']);
 });
 
-test('the person chooses how a text reads right', { tags: 'rest' }, async () => {
+test('the person chooses how a text reads right', { tags: 'slow' }, async () => {
   await open();
   drop(list(), new File([encodedIn('windows-1251', 'Посадить яблони до мая')], 'сад.txt'));
   await page.getByRole('button', { name: 'Посадить яблони до мая' }).click();
@@ -107,7 +107,7 @@ test('a copied list becomes cards and answers, and one line stays a line', async
 
 test.each(['light', 'dark'])(
   'a table that needs a guess is shown first, and can be corrected, %s',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async scheme => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(1100, 720);
@@ -133,7 +133,7 @@ test.each(['light', 'dark'])(
   },
 );
 
-test('stopping at the preview adds nothing', async () => {
+test('stopping at the preview adds nothing', { tags: 'rest' }, async () => {
   const session = await open();
   drop(list(), new File(['Ana,Harbour\nBo,Station'], 'a.csv'));
   await expect.element(page.getByRole('button', { name: 'Add 2 rows' })).toBeVisible();
@@ -142,7 +142,7 @@ test('stopping at the preview adds nothing', async () => {
   expect(titles(session)).toEqual(['']);
 });
 
-test('a spreadsheet can stay a table, and its cells stay text', async () => {
+test('a spreadsheet can stay a table, and its cells stay text', { tags: 'rest' }, async () => {
   const session = await open();
   drop(list(), new File(['Date,Home,Away\n3.4.,Ana | Bo,*Stars*\n10.4.,Owls,"Two\nlines"'], 'Fixtures.csv'));
   await page.getByRole('button', { name: 'Make a page with a table' }).click();
@@ -152,7 +152,7 @@ test('a spreadsheet can stay a table, and its cells stay text', async () => {
   expect(titles(session)).toEqual(['', 'Fixtures']);
 });
 
-test('an unanswered preview ends when the person goes elsewhere', async () => {
+test('an unanswered preview ends when the person goes elsewhere', { tags: 'rest' }, async () => {
   await open();
   drop(list(), new File(['Ana,Harbour\nBo,Station'], 'a.csv'));
   await expect.element(page.getByRole('button', { name: 'Add 2 rows' })).toBeVisible();
@@ -164,17 +164,21 @@ test('an unanswered preview ends when the person goes elsewhere', async () => {
   await expect.element(page.getByRole('group', { name: 'Preview' })).not.toBeInTheDocument();
 });
 
-test.each(['bookings', 'poll'] as const)('a calendar file dropped on %s offers its dates', async kind => {
-  const session = await open();
-  session.catalogue.transact(document =>
-    addDocument(document, newDocumentId(new Uint8Array(16)), kind, 'Hall'),
-  );
-  await page.getByRole('link', { name: 'Hall' }).click();
-  const name = page.getByRole('textbox', { name: /^Name of the (poll|booking)/ });
-  await expect.element(name).toBeVisible();
-  const day = new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10).replaceAll('-', '');
-  const event = `BEGIN:VEVENT\nUID:1\nDTSTART:${day}T100000Z\nSUMMARY:Rehearsal\nEND:VEVENT`;
-  drop(name.element(), new File([`BEGIN:VCALENDAR\nVERSION:2.0\n${event}\nEND:VCALENDAR`], 'choir.ics'));
-  await expect.element(page.getByRole('dialog')).toHaveTextContent('Rehearsal');
-  await userEvent.keyboard('{Escape}');
-});
+test.each(['bookings', 'poll'] as const)(
+  'a calendar file dropped on %s offers its dates',
+  { tags: 'rest' },
+  async kind => {
+    const session = await open();
+    session.catalogue.transact(document =>
+      addDocument(document, newDocumentId(new Uint8Array(16)), kind, 'Hall'),
+    );
+    await page.getByRole('link', { name: 'Hall' }).click();
+    const name = page.getByRole('textbox', { name: /^Name of the (poll|booking)/ });
+    await expect.element(name).toBeVisible();
+    const day = new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10).replaceAll('-', '');
+    const event = `BEGIN:VEVENT\nUID:1\nDTSTART:${day}T100000Z\nSUMMARY:Rehearsal\nEND:VEVENT`;
+    drop(name.element(), new File([`BEGIN:VCALENDAR\nVERSION:2.0\n${event}\nEND:VCALENDAR`], 'choir.ics'));
+    await expect.element(page.getByRole('dialog')).toHaveTextContent('Rehearsal');
+    await userEvent.keyboard('{Escape}');
+  },
+);

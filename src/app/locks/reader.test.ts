@@ -50,7 +50,7 @@ function openOn(kind: 'board' | 'poll' | 'bookings'): void {
   showSpace(root(), session);
 }
 
-test('a page is shown to be read, with a mark in the bar', async () => {
+test('a page is shown to be read, with a mark in the bar', { tags: 'rest' }, async () => {
   showSpace(root(), session);
   await expect.element(page.getByRole('article').getByRole('heading', { name: 'Plan' })).toBeVisible();
   await expect.element(page.getByRole('button', { name: 'You can read' })).toBeVisible();
@@ -60,7 +60,7 @@ test('a page is shown to be read, with a mark in the bar', async () => {
   expect(await accessibilityFaults()).toEqual([]);
 });
 
-test('the rail, People and the palette have nothing that writes', async () => {
+test('the rail, People and the palette have nothing that writes', { tags: 'rest' }, async () => {
   session.catalogue.transact(catalogue => {
     addDocument(catalogue, id, 'poll', 'Old');
     removeDocument(catalogue, id, { name: 'Ana', wallMs: 0 });
@@ -86,7 +86,7 @@ test('the rail, People and the palette have nothing that writes', async () => {
   expect(options.join()).not.toMatch(/New |from |Rename|Duplicate|Delete|Move|write|Meeting/);
 });
 
-test('comments can be read, and the one that is chosen marks its place', async () => {
+test('comments can be read, and the one that is chosen marks its place', { tags: 'rest' }, async () => {
   const draft = { anchor: session.page.anchorOf(2, 6), quote: 'Plan' };
   const said = { name: 'Ana', colour: 2, wallMs: 0, text: 'Which one?' };
   session.valuesOf(session.firstPage).transact(values => beginThread(values, 'a'.repeat(32), draft, said));
@@ -97,7 +97,7 @@ test('comments can be read, and the one that is chosen marks its place', async (
   expect(controlsOf('ws-panel')).toEqual(['People', 'Comments', 'History', 'Close', 'On Plan']);
 });
 
-test('Share gives the reading link alone', async () => {
+test('Share gives the reading link alone', { tags: 'rest' }, async () => {
   showSpace(root(), session);
   await page.getByRole('button', { name: 'Share' }).click();
   await expect.element(page.getByText('Anyone with this link can read everything')).toBeVisible();
@@ -108,7 +108,7 @@ test('Share gives the reading link alone', async () => {
   await expect.element(page.getByText('Manage links')).not.toBeInTheDocument();
 });
 
-test('a card opens, and cannot be changed or moved', async () => {
+test('a card opens, and cannot be changed or moved', { tags: 'rest' }, async () => {
   session.valuesOf(id).transact(board => void addCard(board, addColumn(board, 'To do'), 'Lanterns'));
   openOn('board');
   await page.getByRole('button', { name: 'Lanterns' }).click();
@@ -126,7 +126,7 @@ test.each(['votes', 'tally'] as const)('a poll by %s shows its counts and takes 
   expect(readPoll(session.valuesOf(id).document)).toEqual(before);
 });
 
-test('a booking sheet shows requests, and who has booked what', { tags: 'rest' }, async () => {
+test('a booking sheet shows requests, and who has booked what', { tags: 'slow' }, async () => {
   session.valuesOf(id).transact(sheet => {
     addBookable(sheet, { title: 'Dinghy', kind: 'seats', places: 4 });
     for (const bookable of readBookings(sheet, id).bookables)

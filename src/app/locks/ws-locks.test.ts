@@ -80,7 +80,7 @@ async function shareReading(): Promise<void> {
 const stays = () => locks.made.map(({ stay }) => stay.map(id => parseInt(id, 16)).sort());
 
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
-  test('of an offer, of who stays, and of Share', { tags: 'rest' }, async () => {
+  test('of an offer, of who stays, and of Share', { tags: 'slow' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     locks.show({ lock: lockOf([0, 1, 2, 3], [2]), offer: { ...signed, devices: [device(0), device(1)] } });
     open();
@@ -96,65 +96,85 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   });
 });
 
-test('by keys: the dialog is read from its top, and Escape returns to the menu', async () => {
-  open();
-  await remove('Eli');
-  await expect.element(box(/^Eli/)).toBeVisible();
-  await userEvent.keyboard('{Tab}{Tab} ');
-  await expect.element(undecided(unmet).getByRole('radio', { name: 'Stays' })).toBeChecked();
-  await userEvent.keyboard('{Escape}');
-  await expect.poll(() => button('Eli: more').element().matches(':focus')).toBe(true);
-  expect(locks.made).toEqual([]);
-});
+test(
+  'by keys: the dialog is read from its top, and Escape returns to the menu',
+  { tags: 'rest' },
+  async () => {
+    open();
+    await remove('Eli');
+    await expect.element(box(/^Eli/)).toBeVisible();
+    await userEvent.keyboard('{Tab}{Tab} ');
+    await expect.element(undecided(unmet).getByRole('radio', { name: 'Stays' })).toBeChecked();
+    await userEvent.keyboard('{Escape}');
+    await expect.poll(() => button('Eli: more').element().matches(':focus')).toBe(true);
+    expect(locks.made).toEqual([]);
+  },
+);
 
 describe('removing', () => {
-  test('leaves out the removed, and makes the person choose for strangers and the long gone', async () => {
-    open();
-    await remove('Eli');
-    await expect.element(undecided(unmet)).toHaveTextContent(/Came .* by Eli’s link · never online with you/);
-    await expect.element(undecided('Dee')).toHaveTextContent('over 90 days');
-    await expect.element(box(/^Bo .* by the first link.*Last wrote “<b>cake<\/b>” in “Plan”/)).toBeChecked();
-    await expect.element(page.getByText('3 of 6 devices stay · choose for 2')).toBeVisible();
-    await expect.element(button('Remove Eli')).toBeDisabled();
-    await leaveOutTheDoubtful();
-    await box(/^Eli/).click();
-    await expect.element(button('Remove Eli')).toBeDisabled();
-    await box(/^Eli/).click();
-    await button('Remove Eli').click();
-    await expect.poll(stays).toEqual([[1, 2]]);
-    expect(locks.made[0]).toMatchObject({ name: 'Yoko', keepsLink: false, leave: [3, 4, 5].map(device) });
-  });
+  test(
+    'leaves out the removed, and makes the person choose for strangers and the long gone',
+    { tags: 'rest' },
+    async () => {
+      open();
+      await remove('Eli');
+      await expect
+        .element(undecided(unmet))
+        .toHaveTextContent(/Came .* by Eli’s link · never online with you/);
+      await expect.element(undecided('Dee')).toHaveTextContent('over 90 days');
+      await expect
+        .element(box(/^Bo .* by the first link.*Last wrote “<b>cake<\/b>” in “Plan”/))
+        .toBeChecked();
+      await expect.element(page.getByText('3 of 6 devices stay · choose for 2')).toBeVisible();
+      await expect.element(button('Remove Eli')).toBeDisabled();
+      await leaveOutTheDoubtful();
+      await box(/^Eli/).click();
+      await expect.element(button('Remove Eli')).toBeDisabled();
+      await box(/^Eli/).click();
+      await button('Remove Eli').click();
+      await expect.poll(stays).toEqual([[1, 2]]);
+      expect(locks.made[0]).toMatchObject({ name: 'Yoko', keepsLink: false, leave: [3, 4, 5].map(device) });
+    },
+  );
 
-  test('names a device from the log, and lists one that joins meanwhile without a default', async () => {
-    locks.others = locks.others.filter(({ deviceId }) => deviceId < device(4));
-    const [ana] = locks.others as [Candidate];
-    locks.others = [...locks.others, { ...ana, deviceId: device(6) }];
-    session.logged.names.set(device(6), { name: 'Cy', isAlwaysOn: false, wallMs: 0 });
-    open();
-    await remove('Eli');
-    await expect.element(box(/^Cy/)).toBeChecked();
-    locks.others = [...locks.others, { ...ana, deviceId: device(7) }];
-    session.logged.names.set(device(7), { name: 'Fay', isAlwaysOn: false, wallMs: 0 });
-    session.show(session.status(), ['Ana', 'Bo', 'Eli']);
-    await expect.element(undecided('Fay')).toHaveTextContent('Joined just now.');
-    await expect.element(button('Remove Eli')).toBeDisabled();
-    await choose('Fay', 'Stays');
-    await button('Remove Eli').click();
-    await expect.poll(stays).toEqual([[1, 2, 6, 7]]);
-  });
+  test(
+    'names a device from the log, and lists one that joins meanwhile without a default',
+    { tags: 'rest' },
+    async () => {
+      locks.others = locks.others.filter(({ deviceId }) => deviceId < device(4));
+      const [ana] = locks.others as [Candidate];
+      locks.others = [...locks.others, { ...ana, deviceId: device(6) }];
+      session.logged.names.set(device(6), { name: 'Cy', isAlwaysOn: false, wallMs: 0 });
+      open();
+      await remove('Eli');
+      await expect.element(box(/^Cy/)).toBeChecked();
+      locks.others = [...locks.others, { ...ana, deviceId: device(7) }];
+      session.logged.names.set(device(7), { name: 'Fay', isAlwaysOn: false, wallMs: 0 });
+      session.show(session.status(), ['Ana', 'Bo', 'Eli']);
+      await expect.element(undecided('Fay')).toHaveTextContent('Joined just now.');
+      await expect.element(button('Remove Eli')).toBeDisabled();
+      await choose('Fay', 'Stays');
+      await button('Remove Eli').click();
+      await expect.poll(stays).toEqual([[1, 2, 6, 7]]);
+    },
+  );
 
-  test('follows from a lost device, and keeps the other devices of its person', async () => {
-    (await session.group.loadPersons()).ours = [device(0), device(3), device(2)];
-    open();
-    await button('Eli: more').click();
-    await page.getByRole('menuitem', { name: 'This device is lost…' }).click();
-    await button('Mark it as lost').click();
-    await leaveOutTheDoubtful();
-    await button('Remove the device').click();
-    await expect.poll(stays).toEqual([[1, 2]]);
-  });
+  test(
+    'follows from a lost device, and keeps the other devices of its person',
+    { tags: 'rest' },
+    async () => {
+      (await session.group.loadPersons()).ours = [device(0), device(3), device(2)];
+      open();
+      await button('Eli: more').click();
+      await page.getByRole('menuitem', { name: 'This device is lost…' }).click();
+      await button('Mark it as lost').click();
+      await leaveOutTheDoubtful();
+      await button('Remove the device').click();
+      await expect.poll(stays).toEqual([[1, 2]]);
+    },
+  );
 
-  test('takes the other devices of that person along', async () => {
+  test('takes the other devices of that person along', { tags: 'rest' }, async () => {
     (await session.group.loadPersons()).theirs = [[device(3), device(2)]];
     open();
     await remove('Eli');
@@ -163,7 +183,7 @@ describe('removing', () => {
     await expect.poll(stays).toEqual([[1]]);
   });
 
-  test('says why it was refused, and can be tried again', async () => {
+  test('says why it was refused, and can be tried again', { tags: 'rest' }, async () => {
     locks.refusal = 'not-kept';
     open();
     await remove('Eli');
@@ -175,7 +195,7 @@ describe('removing', () => {
     await expect.poll(stays).toHaveLength(1);
   });
 
-  test('is the founder’s; others can go on without that device', async () => {
+  test('is the founder’s; others can go on without that device', { tags: 'rest' }, async () => {
     locks.show(anas);
     open();
     await remove('Eli');
@@ -186,7 +206,7 @@ describe('removing', () => {
     await expect.poll(stays).toEqual([[2]]);
   });
 
-  test('is an offer in an old space', async () => {
+  test('is an offer in an old space', { tags: 'rest' }, async () => {
     locks.show({ isFounder: false, founder: undefined });
     open();
     await remove('Eli');
@@ -241,7 +261,7 @@ describe('People', () => {
 });
 
 describe('Share', () => {
-  test('begins with the editing link each time', async () => {
+  test('begins with the editing link each time', { tags: 'rest' }, async () => {
     locks.show({ lock: lockOf([0, 1, 2, 3]) });
     open();
     await shareReading();
@@ -253,7 +273,7 @@ describe('Share', () => {
     await expect.element(page.getByRole('radio', { name: 'Can edit' })).toBeChecked();
   });
 
-  test('turns reading links on with everybody staying, and then shows one', async () => {
+  test('turns reading links on with everybody staying, and then shows one', { tags: 'rest' }, async () => {
     open();
     await shareReading();
     await expect.element(link()).not.toBeInTheDocument();
@@ -264,7 +284,7 @@ describe('Share', () => {
     await expect.element(link()).toHaveValue(locks.readingLink);
   });
 
-  test('makes no editing link until that is chosen', async () => {
+  test('makes no editing link until that is chosen', { tags: 'rest' }, async () => {
     locks.show({ lock: lockOf([0, 1, 2, 3]), hasEditLink: false });
     open();
     await button('Share').click();
@@ -277,7 +297,7 @@ describe('Share', () => {
     await expect.element(link()).toHaveValue(session.link);
   });
 
-  test('says whom to ask for reading links', async () => {
+  test('says whom to ask for reading links', { tags: 'rest' }, async () => {
     locks.show(anas);
     open();
     await shareReading();
@@ -285,23 +305,27 @@ describe('Share', () => {
     await expect.element(link()).not.toBeInTheDocument();
   });
 
-  test('lists the links, and makes a new one once the person has chosen who stays', async () => {
-    const links = [{ deviceId: device(1), wallMs: Date.now(), entered: [device(2), device(4)] }];
-    locks.show({ lock: lockOf([0, 1, 2, 3]), links });
-    open();
-    await button('Share').click();
-    await page.getByText('Manage links').click();
-    await expect.element(page.getByText('used by Bo and a device you haven’t met')).toBeVisible();
-    await button('Make a new link…').click();
-    await expect.element(box(/^A device you haven’t met/)).not.toBeChecked();
-    await expect.element(button('Make a new link')).toBeDisabled();
-    await choose('Eli', 'Remove');
-    await button('I know all 3: they stay').click();
-    await button('Make a new link').click();
-    await expect.poll(stays).toEqual([[1, 2, 5]]);
-  });
+  test(
+    'lists the links, and makes a new one once the person has chosen who stays',
+    { tags: 'rest' },
+    async () => {
+      const links = [{ deviceId: device(1), wallMs: Date.now(), entered: [device(2), device(4)] }];
+      locks.show({ lock: lockOf([0, 1, 2, 3]), links });
+      open();
+      await button('Share').click();
+      await page.getByText('Manage links').click();
+      await expect.element(page.getByText('used by Bo and a device you haven’t met')).toBeVisible();
+      await button('Make a new link…').click();
+      await expect.element(box(/^A device you haven’t met/)).not.toBeChecked();
+      await expect.element(button('Make a new link')).toBeDisabled();
+      await choose('Eli', 'Remove');
+      await button('I know all 3: they stay').click();
+      await button('Make a new link').click();
+      await expect.poll(stays).toEqual([[1, 2, 5]]);
+    },
+  );
 
-  test('says why it cannot list the devices for a new link, until it can', async () => {
+  test('says why it cannot list the devices for a new link, until it can', { tags: 'rest' }, async () => {
     locks.show({ lock: lockOf([0, 1, 2, 3]) });
     locks.candidates = () => Promise.reject(new Error('this device is still waiting for the history'));
     open();
@@ -315,7 +339,7 @@ describe('Share', () => {
     await expect.element(cause).not.toBeInTheDocument();
   });
 
-  test('says why it cannot turn on reading links', async () => {
+  test('says why it cannot turn on reading links', { tags: 'rest' }, async () => {
     locks.candidates = () => Promise.reject(new Error('this device is still waiting for the history'));
     open();
     await shareReading();
@@ -323,7 +347,7 @@ describe('Share', () => {
     await expect.element(page.getByText('this device is still waiting for the history')).toBeVisible();
   });
 
-  test('gives no link while there are two locks', async () => {
+  test('gives no link while there are two locks', { tags: 'rest' }, async () => {
     locks.show({ lock: { ...lockOf([0, 1, 2, 3]), isSeveral: true } });
     open();
     await button('Share').click();
@@ -333,33 +357,41 @@ describe('Share', () => {
 });
 
 describe('notices', () => {
-  test('a new lock is told until it is closed, with those who went at this one', async () => {
-    locks.show({ lock: lockOf([0, 1, 2, 3]) });
-    open();
-    await expect.element(notice()).toHaveTextContent('Ana removed Dee.');
-    await notice().getByRole('button', { name: 'Close' }).click();
-    reload();
-    await expect.element(people()).toBeVisible();
-    await expect.element(notice()).not.toBeInTheDocument();
-    session.metBefore.set(device(3), { profile: { name: 'Eli', colour: 3 }, metMs: 0 });
-    session.show(status(together, { peers: [peer(1), peer(2)] }), ['Ana', 'Bo']);
-    locks.show({ lock: { ...lockOf([0, 1, 2]), wallMs: signed.wallMs + 1 } });
-    await expect.element(notice()).toHaveTextContent('Ana removed Eli.');
-  });
+  test(
+    'a new lock is told until it is closed, with those who went at this one',
+    { tags: 'rest' },
+    async () => {
+      locks.show({ lock: lockOf([0, 1, 2, 3]) });
+      open();
+      await expect.element(notice()).toHaveTextContent('Ana removed Dee.');
+      await notice().getByRole('button', { name: 'Close' }).click();
+      reload();
+      await expect.element(people()).toBeVisible();
+      await expect.element(notice()).not.toBeInTheDocument();
+      session.metBefore.set(device(3), { profile: { name: 'Eli', colour: 3 }, metMs: 0 });
+      session.show(status(together, { peers: [peer(1), peer(2)] }), ['Ana', 'Bo']);
+      locks.show({ lock: { ...lockOf([0, 1, 2]), wallMs: signed.wallMs + 1 } });
+      await expect.element(notice()).toHaveTextContent('Ana removed Eli.');
+    },
+  );
 
-  test('an offer names who goes on and who does not, as text, and is answered', async () => {
-    const name = '<b>Ana</b>';
-    locks.show({ offer: { ...signed, name, devices: [0, 1, 2].map(device) } });
-    open();
-    await expect.element(notice()).toHaveTextContent(`${name} wants to take over as admin and remove Eli.`);
-    await notice().getByText('Details').click();
-    await expect.element(page.getByText('Staying: Ana, Bo, you.')).toBeVisible();
-    await button(`Make ${name} the admin`).click();
-    await expect.element(notice()).not.toBeInTheDocument();
-    expect(locks.answers).toEqual([true]);
-  });
+  test(
+    'an offer names who goes on and who does not, as text, and is answered',
+    { tags: 'rest' },
+    async () => {
+      const name = '<b>Ana</b>';
+      locks.show({ offer: { ...signed, name, devices: [0, 1, 2].map(device) } });
+      open();
+      await expect.element(notice()).toHaveTextContent(`${name} wants to take over as admin and remove Eli.`);
+      await notice().getByText('Details').click();
+      await expect.element(page.getByText('Staying: Ana, Bo, you.')).toBeVisible();
+      await button(`Make ${name} the admin`).click();
+      await expect.element(notice()).not.toBeInTheDocument();
+      expect(locks.answers).toEqual([true]);
+    },
+  );
 
-  test('the buttons of a reported loss name every device that would go', async () => {
+  test('the buttons of a reported loss name every device that would go', { tags: 'rest' }, async () => {
     const lost = [{ deviceId: device(6), kind: 'phone', isOwn: true }] as const;
     locks.show({ offer: { ...signed, isByAdmin: true, lost, devices: [0, 1, 2].map(device) } });
     open();
@@ -392,20 +424,24 @@ describe('notices', () => {
     await expect.element(notice()).toHaveTextContent(/removed Ana’s device \w{4} and Dee\./);
   });
 
-  test('an offer without this device is told; once it is accepted, the person has to decide', async () => {
-    locks.show({ leftBehind: { ...signed, acceptedBy: undefined } });
-    open();
-    await expect
-      .element(notice())
-      .toHaveTextContent('Ana continued without this device today. Your changes no longer reach Ana');
-    await notice().getByRole('button', { name: 'Close' }).click();
-    await expect.element(notice()).not.toBeInTheDocument();
-    locks.show({ leftBehind: { ...signed, acceptedBy: device(2) } });
-    await expect.element(notice()).toHaveTextContent(/and Bo agreed.*confirms no bookings/);
-    expect(await accessibilityFaults()).toEqual([]);
-    await button('Keep a separate space').click();
-    await expect.element(notice()).not.toBeInTheDocument();
-  });
+  test(
+    'an offer without this device is told; once it is accepted, the person has to decide',
+    { tags: 'rest' },
+    async () => {
+      locks.show({ leftBehind: { ...signed, acceptedBy: undefined } });
+      open();
+      await expect
+        .element(notice())
+        .toHaveTextContent('Ana continued without this device today. Your changes no longer reach Ana');
+      await notice().getByRole('button', { name: 'Close' }).click();
+      await expect.element(notice()).not.toBeInTheDocument();
+      locks.show({ leftBehind: { ...signed, acceptedBy: device(2) } });
+      await expect.element(notice()).toHaveTextContent(/and Bo agreed.*confirms no bookings/);
+      expect(await accessibilityFaults()).toEqual([]);
+      await button('Keep a separate space').click();
+      await expect.element(notice()).not.toBeInTheDocument();
+    },
+  );
 
   test('[LOCK42] a split is shown until it is closed', async () => {
     locks.show({ split: signed });
@@ -447,7 +483,7 @@ describe('notices', () => {
     await expect.element(page.getByRole('button', { name: 'Ask the others to agree' })).toBeVisible();
   });
 
-  test('a guest with an old link is told so in place of the page', async () => {
+  test('a guest with an old link is told so in place of the page', { tags: 'rest' }, async () => {
     session = new PlainSession('');
     session.awaitedSince = 'now';
     open();

@@ -155,27 +155,31 @@ const someEdits = fc.array(
   { maxLength: 5 },
 );
 
-test('three people write apart: taking back what the others did leaves one’s own text, and everything can come back', () => {
-  fc.assert(
-    fc.property(
-      fc.string({ maxLength: 40, unit: 'grapheme-ascii' }),
-      someEdits,
-      someEdits,
-      someEdits,
-      (before, mine, ana, bo) => {
-        const { page, text, alone } = writtenApart(before, mine, ana, bo);
-        const joined = page.text();
-        const places = placesOf(text);
-        const backs = places.flatMap(({ sides }) =>
-          [...sides].flatMap(([side, edit]) =>
-            side === 'theirs' ? (page.takeBack(doing(edit), true) ?? []) : [],
-          ),
-        );
-        expect(page.text()).toBe(alone[0]);
-        for (const back of backs.reverse()) page.takeBack(back, false);
-        expect(page.text()).toBe(joined);
-      },
-    ),
-    { numRuns: 300 },
-  );
-});
+test(
+  'three people write apart: taking back what the others did leaves one’s own text, and everything can come back',
+  { tags: 'rest' },
+  () => {
+    fc.assert(
+      fc.property(
+        fc.string({ maxLength: 40, unit: 'grapheme-ascii' }),
+        someEdits,
+        someEdits,
+        someEdits,
+        (before, mine, ana, bo) => {
+          const { page, text, alone } = writtenApart(before, mine, ana, bo);
+          const joined = page.text();
+          const places = placesOf(text);
+          const backs = places.flatMap(({ sides }) =>
+            [...sides].flatMap(([side, edit]) =>
+              side === 'theirs' ? (page.takeBack(doing(edit), true) ?? []) : [],
+            ),
+          );
+          expect(page.text()).toBe(alone[0]);
+          for (const back of backs.reverse()) page.takeBack(back, false);
+          expect(page.text()).toBe(joined);
+        },
+      ),
+      { numRuns: 300 },
+    );
+  },
+);

@@ -61,7 +61,7 @@ beforeEach(() => {
 test.each([
   ['light', 1280],
   ['dark', 390],
-])('accessibility, %s, %i px wide, before and after a press', { tags: 'rest' }, async (scheme, width) => {
+])('accessibility, %s, %i px wide, before and after a press', { tags: 'slow' }, async (scheme, width) => {
   document.documentElement.style.setProperty('color-scheme', scheme);
   await page.viewport(width, 780);
   await open(['Ana'], usual);
@@ -70,31 +70,35 @@ test.each([
   expect(await accessibilityFaults()).toEqual([]);
 });
 
-test('by keyboard: whose words go is said before and after, the place keeps the focus, and undo brings them back', async () => {
-  await open(['Ana'], usual);
-  const whole = session.page.text();
-  await expect.element(view).toHaveTextContent('Nothing was lost.');
-  await expect
-    .element(places.first())
-    .toHaveTextContent(/Yoko brings the table\..*Keep both Keep only mine Keep only Ana’s/);
-  (button('Keep only mine').element() as HTMLElement).focus();
-  await userEvent.keyboard('{Enter}');
-  await expectFocus(places.first());
-  expect(session.page.text()).toBe(whole.replace(ana, ''));
-  await expect.element(places.first()).toHaveTextContent('Ana’s sentence removed. Undo');
-  await expect.element(places.first()).not.toHaveTextContent('lanterns');
-  await expect.element(view).not.toHaveTextContent('Nothing was lost');
-  await userEvent.keyboard('{Tab}');
-  await expect.poll(() => focused()?.textContent.trim()).toBe('Undo');
-  await userEvent.keyboard('{Enter}');
-  await expectFocus(places.first());
-  expect(session.page.text()).toBe(whole);
-  await expect.element(view).toHaveTextContent('Nothing was lost.');
-  await userEvent.keyboard('{Escape}');
-  await expect.element(view).not.toBeInTheDocument();
-});
+test(
+  'by keyboard: whose words go is said before and after, the place keeps the focus, and undo brings them back',
+  { tags: 'rest' },
+  async () => {
+    await open(['Ana'], usual);
+    const whole = session.page.text();
+    await expect.element(view).toHaveTextContent('Nothing was lost.');
+    await expect
+      .element(places.first())
+      .toHaveTextContent(/Yoko brings the table\..*Keep both Keep only mine Keep only Ana’s/);
+    (button('Keep only mine').element() as HTMLElement).focus();
+    await userEvent.keyboard('{Enter}');
+    await expectFocus(places.first());
+    expect(session.page.text()).toBe(whole.replace(ana, ''));
+    await expect.element(places.first()).toHaveTextContent('Ana’s sentence removed. Undo');
+    await expect.element(places.first()).not.toHaveTextContent('lanterns');
+    await expect.element(view).not.toHaveTextContent('Nothing was lost');
+    await userEvent.keyboard('{Tab}');
+    await expect.poll(() => focused()?.textContent.trim()).toBe('Undo');
+    await userEvent.keyboard('{Enter}');
+    await expectFocus(places.first());
+    expect(session.page.text()).toBe(whole);
+    await expect.element(view).toHaveTextContent('Nothing was lost.');
+    await userEvent.keyboard('{Escape}');
+    await expect.element(view).not.toBeInTheDocument();
+  },
+);
 
-test('to keep both changes no word, and can be thought over', async () => {
+test('to keep both changes no word, and can be thought over', { tags: 'rest' }, async () => {
   await open(['Ana'], usual);
   const whole = session.page.text();
   await button('Keep both').click();
@@ -105,7 +109,7 @@ test('to keep both changes no word, and can be thought over', async () => {
   expect(session.page.text()).toBe(whole.replace(yoko, ''));
 });
 
-test('what only one side deleted can be brought back by name', async () => {
+test('what only one side deleted can be brought back by name', { tags: 'rest' }, async () => {
   await open(['Ana'], usual);
   await expect.element(places.last()).toHaveTextContent('Bring knives.');
   await button('Bring back what Ana deleted').click();
@@ -115,25 +119,29 @@ test('what only one side deleted can be brought back by name', async () => {
   expect(session.page.text()).not.toContain('knives');
 });
 
-test('what another device does to a place, or a later writer, is shown at once, and can be undone here', async () => {
-  await open(['Ana'], usual);
-  const at = session.page.text().indexOf('table');
-  session.page.receive([{ from: at, to: at, insert: 'LONG ' }], { name: 'Ana', colour: 2 });
-  session.changed(session.firstPage);
-  await expect.element(places.first()).toHaveTextContent('Yoko brings the LONG table.');
-  // Ana keeps only her words, on her device.
-  const from = session.page.text().indexOf(' Yoko');
-  const long = session.page.text().indexOf('LONG');
-  session.page.receive([
-    { from: long + 5, to: long + 11, insert: '' },
-    { from, to: long, insert: '' },
-  ]);
-  session.changed(session.firstPage);
-  await expect.element(places.first()).toHaveTextContent('Your sentence removed. Undo');
-  await expect.element(view).toHaveTextContent('Some of it has been removed since.');
-  await button('Undo').click();
-  expect(session.page.text()).toContain('Yoko brings the LONG table.');
-});
+test(
+  'what another device does to a place, or a later writer, is shown at once, and can be undone here',
+  { tags: 'rest' },
+  async () => {
+    await open(['Ana'], usual);
+    const at = session.page.text().indexOf('table');
+    session.page.receive([{ from: at, to: at, insert: 'LONG ' }], { name: 'Ana', colour: 2 });
+    session.changed(session.firstPage);
+    await expect.element(places.first()).toHaveTextContent('Yoko brings the LONG table.');
+    // Ana keeps only her words, on her device.
+    const from = session.page.text().indexOf(' Yoko');
+    const long = session.page.text().indexOf('LONG');
+    session.page.receive([
+      { from: long + 5, to: long + 11, insert: '' },
+      { from, to: long, insert: '' },
+    ]);
+    session.changed(session.firstPage);
+    await expect.element(places.first()).toHaveTextContent('Your sentence removed. Undo');
+    await expect.element(view).toHaveTextContent('Some of it has been removed since.');
+    await button('Undo').click();
+    expect(session.page.text()).toContain('Yoko brings the LONG table.');
+  },
+);
 
 test('several others are “theirs”, and nothing can be done to a page that was deleted', async () => {
   const [mine = [], theirs = []] = usual;

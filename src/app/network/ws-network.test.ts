@@ -45,7 +45,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   test.each([
     [1280, 800],
     [390, 780],
-  ])('of the network view on %d × %d', { tags: 'rest' }, async (width, height) => {
+  ])('of the network view on %d × %d', { tags: 'slow' }, async (width, height) => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(width, height);
     await open();
@@ -55,7 +55,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
 });
 
 describe('keyboard', () => {
-  test('Escape closes it, and the focus is where it was opened', async () => {
+  test('Escape closes it, and the focus is where it was opened', { tags: 'rest' }, async () => {
     await open();
     (view().getByRole('switch', { name: 'Link to Ana' }).element() as HTMLElement).focus();
     await userEvent.keyboard('{Escape}');
@@ -63,7 +63,7 @@ describe('keyboard', () => {
     await expectFocus(pill());
   });
 
-  test('on a phone it covers the page and takes the place of People', async () => {
+  test('on a phone it covers the page and takes the place of People', { tags: 'rest' }, async () => {
     await page.viewport(390, 780);
     await open();
     expect(root().querySelector('ws-page')?.inert).toBe(true);
@@ -95,22 +95,26 @@ describe('behaviour', () => {
     await expect.element(view().getByRole('row', { name: 'Bo 5 5 Lacks 2 changes' })).toBeVisible();
   });
 
-  test('the cloth and its words are those of the fingerprint, and change with it', async () => {
-    await open();
-    const weave = root()
-      .querySelector('ws-space')
-      ?.shadowRoot?.querySelector('ws-network')
-      ?.shadowRoot?.querySelector('ws-weave');
-    const looks = () => weave?.shadowRoot?.innerHTML ?? '';
-    const before = looks();
-    expect(before).toContain('<rect');
-    const fingerprint = session.network.reading.fingerprint.slice();
-    fingerprint[7] = (fingerprint[7] ?? 0) ^ 1;
-    session.network.reading = { ...session.network.reading, fingerprint };
-    await expect.poll(looks).not.toBe(before);
-  });
+  test(
+    'the cloth and its words are those of the fingerprint, and change with it',
+    { tags: 'rest' },
+    async () => {
+      await open();
+      const weave = root()
+        .querySelector('ws-space')
+        ?.shadowRoot?.querySelector('ws-network')
+        ?.shadowRoot?.querySelector('ws-weave');
+      const looks = () => weave?.shadowRoot?.innerHTML ?? '';
+      const before = looks();
+      expect(before).toContain('<rect');
+      const fingerprint = session.network.reading.fingerprint.slice();
+      fingerprint[7] = (fingerprint[7] ?? 0) ^ 1;
+      session.network.reading = { ...session.network.reading, fingerprint };
+      await expect.poll(looks).not.toBe(before);
+    },
+  );
 
-  test('while the tab is off every link says so', async () => {
+  test('while the tab is off every link says so', { tags: 'rest' }, async () => {
     await open();
     await view().getByRole('switch', { name: 'Network of this tab' }).click();
     session.show(status({ type: 'offline', changes: 0 }, { peers: [peer(1, { state: 'gone' })] }), ['Ana']);
@@ -119,7 +123,7 @@ describe('behaviour', () => {
   });
 });
 
-test('its upper edge makes it taller, by keyboard and by drag', async () => {
+test('its upper edge makes it taller, by keyboard and by drag', { tags: 'rest' }, async () => {
   await page.viewport(1024, 700);
   await open();
   const grip = page.getByRole('separator', { name: 'Height of the network view' });

@@ -45,44 +45,54 @@ const bar = (view: EditorView) => view.dom.querySelector<HTMLElement>('[role=too
 const button = (view: EditorView, name: string) =>
   bar(view).querySelector<HTMLButtonElement>(`button[aria-label="${name}"]`)!;
 
-test('a bar over the selection makes it bold, italic, a link, or asks for a comment', async () => {
-  const { page, view, asked } = open('# Plan\n\nThe ferry leaves.');
-  expect(bar(view).hidden).toBe(true);
-  view.dispatch({ selection: { anchor: 12, head: 17 } });
-  await eventually(() => expect(bar(view).hidden).toBe(false));
-  const box = bar(view).getBoundingClientRect();
-  expect(box.bottom).toBeLessThanOrEqual(view.coordsAtPos(12)!.top);
-  await userEvent.click(button(view, 'Bold'));
-  expect(page.text()).toBe('# Plan\n\nThe **ferry** leaves.');
-  expect(button(view, 'Bold').ariaPressed).toBe('true');
-  await userEvent.click(button(view, 'Bold'));
-  await userEvent.click(button(view, 'Comment'));
-  expect(asked).toEqual([{ type: 'begin', from: 12, to: 17 }]);
+test(
+  'a bar over the selection makes it bold, italic, a link, or asks for a comment',
+  { tags: 'rest' },
+  async () => {
+    const { page, view, asked } = open('# Plan\n\nThe ferry leaves.');
+    expect(bar(view).hidden).toBe(true);
+    view.dispatch({ selection: { anchor: 12, head: 17 } });
+    await eventually(() => expect(bar(view).hidden).toBe(false));
+    const box = bar(view).getBoundingClientRect();
+    expect(box.bottom).toBeLessThanOrEqual(view.coordsAtPos(12)!.top);
+    await userEvent.click(button(view, 'Bold'));
+    expect(page.text()).toBe('# Plan\n\nThe **ferry** leaves.');
+    expect(button(view, 'Bold').ariaPressed).toBe('true');
+    await userEvent.click(button(view, 'Bold'));
+    await userEvent.click(button(view, 'Comment'));
+    expect(asked).toEqual([{ type: 'begin', from: 12, to: 17 }]);
 
-  await userEvent.click(button(view, 'Link'));
-  await userEvent.keyboard('not an address{Enter}');
-  expect(bar(view).querySelector('input')?.ariaInvalid).toBe('true');
-  await userEvent.fill(bar(view).querySelector('input')!, 'example.org/a_(b)');
-  await userEvent.keyboard('{Enter}');
-  expect(page.text()).toBe('# Plan\n\nThe [ferry](https://example.org/a_%28b%29) leaves.');
-  expect(view.hasFocus).toBe(true);
-  await eventually(() => expect(bar(view).hidden).toBe(true));
-});
+    await userEvent.click(button(view, 'Link'));
+    await userEvent.keyboard('not an address{Enter}');
+    expect(bar(view).querySelector('input')?.ariaInvalid).toBe('true');
+    await userEvent.fill(bar(view).querySelector('input')!, 'example.org/a_(b)');
+    await userEvent.keyboard('{Enter}');
+    expect(page.text()).toBe('# Plan\n\nThe [ferry](https://example.org/a_%28b%29) leaves.');
+    expect(view.hasFocus).toBe(true);
+    await eventually(() => expect(bar(view).hidden).toBe(true));
+  },
+);
 
-test('two brackets offer the documents of the space, and write a link that leads there', async () => {
-  const { page, view, host } = open('');
-  const options = (): string[] => [...host.querySelectorAll('[role=option]')].map(one => one.textContent);
-  await userEvent.keyboard('See [[[[');
-  await eventually(() => expect(options()).toEqual([ferry.shown, harbour.shown]));
-  await userEvent.keyboard('fer{Enter}');
-  expect(page.text()).toBe(`See [Ferry \\[notes\\]](peerloom:${ferry.documentId})`);
-  await userEvent.keyboard(' first');
-  await eventually(() => expect(host.querySelector('.cm-line')?.textContent).toBe('See Ferry [notes] first'));
-  view.dispatch({ selection: { anchor: 6 } });
-  await userEvent.keyboard('{Control>}{Enter}{/Control}');
-  expect(location.hash).toBe(`#/space/${ferry.documentId}`);
-  location.hash = '';
-});
+test(
+  'two brackets offer the documents of the space, and write a link that leads there',
+  { tags: 'rest' },
+  async () => {
+    const { page, view, host } = open('');
+    const options = (): string[] => [...host.querySelectorAll('[role=option]')].map(one => one.textContent);
+    await userEvent.keyboard('See [[[[');
+    await eventually(() => expect(options()).toEqual([ferry.shown, harbour.shown]));
+    await userEvent.keyboard('fer{Enter}');
+    expect(page.text()).toBe(`See [Ferry \\[notes\\]](peerloom:${ferry.documentId})`);
+    await userEvent.keyboard(' first');
+    await eventually(() =>
+      expect(host.querySelector('.cm-line')?.textContent).toBe('See Ferry [notes] first'),
+    );
+    view.dispatch({ selection: { anchor: 6 } });
+    await userEvent.keyboard('{Control>}{Enter}{/Control}');
+    expect(location.hash).toBe(`#/space/${ferry.documentId}`);
+    location.hash = '';
+  },
+);
 
 test('a page shows which others link to it, behind its text', async () => {
   const { view, host } = open('one');
@@ -127,28 +137,32 @@ test(
   },
 );
 
-test('the slash menu knows the usual words', async () => {
+test('the slash menu knows the usual words', { tags: 'rest' }, async () => {
   const { page } = open('');
   await userEvent.keyboard('/todo{Enter}a{Enter}/bullet{Enter}b{Enter}/h2{Enter}c{Enter}/divider{Enter}');
   expect(page.text()).toBe('- [ ] a\n- b\n## c\n\n---\n');
 });
 
-test('the bar makes lines a list and text again, and its form changes and removes a link', async () => {
-  const { page, view } = open('[one](https://a.example)\n# two');
-  const press = async (name: string): Promise<void> => {
-    await eventually(() => expect(button(view, name)).not.toBeNull());
-    await userEvent.click(button(view, name));
-  };
-  view.dispatch({ selection: { anchor: 0, head: view.state.doc.length } });
-  await press('List');
-  expect(page.text()).toBe('- [one](https://a.example)\n- two');
-  await press('List');
-  view.dispatch({ selection: { anchor: 2 }, userEvent: 'select.pointer' });
-  await press('Edit link');
-  await userEvent.keyboard('b.example{Tab}first{Enter}');
-  expect(page.text()).toBe('[first](https://b.example/)\ntwo');
-  view.dispatch({ selection: { anchor: 2 }, userEvent: 'select.pointer' });
-  await press('Edit link');
-  await userEvent.keyboard('{Tab}{Tab}{Enter}');
-  expect(page.text()).toBe('first\ntwo');
-});
+test(
+  'the bar makes lines a list and text again, and its form changes and removes a link',
+  { tags: 'rest' },
+  async () => {
+    const { page, view } = open('[one](https://a.example)\n# two');
+    const press = async (name: string): Promise<void> => {
+      await eventually(() => expect(button(view, name)).not.toBeNull());
+      await userEvent.click(button(view, name));
+    };
+    view.dispatch({ selection: { anchor: 0, head: view.state.doc.length } });
+    await press('List');
+    expect(page.text()).toBe('- [one](https://a.example)\n- two');
+    await press('List');
+    view.dispatch({ selection: { anchor: 2 }, userEvent: 'select.pointer' });
+    await press('Edit link');
+    await userEvent.keyboard('b.example{Tab}first{Enter}');
+    expect(page.text()).toBe('[first](https://b.example/)\ntwo');
+    view.dispatch({ selection: { anchor: 2 }, userEvent: 'select.pointer' });
+    await press('Edit link');
+    await userEvent.keyboard('{Tab}{Tab}{Enter}');
+    expect(page.text()).toBe('first\ntwo');
+  },
+);

@@ -65,7 +65,7 @@ const reader = (element: WsPage): ShadowRoot => element.renderRoot.querySelector
 
 test(
   'the page to read has all of it as real HTML, and no fault that a screen reader would meet',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const far = Array.from({ length: 500 }, (_, n) => `Line ${String(n)}.`).join('\n\n');
     const text = `# Plan\n\nA **bold** [word](https://example.org).\n\n## Part one\n\n3. three\n1. four\n\n- [x] tea\n\n${table}\n\n${far}`;
@@ -85,7 +85,7 @@ test(
   },
 );
 
-test('one writes on at the place that one has read', async () => {
+test('one writes on at the place that one has read', { tags: 'rest' }, async () => {
   const text = Array.from({ length: 300 }, (_, n) => `Line ${String(n)}.`).join('\n\n');
   const { element, page } = await open(text);
   element.style.height = '500px';
@@ -110,22 +110,28 @@ test('one writes on at the place that one has read', async () => {
   expect(Math.abs(top - caret.top)).toBeLessThan(paragraphHeight);
 });
 
-test('what others write appears when they pause, and only in its own paragraph', async () => {
-  const { element, page } = await open('one\n\ntwo\n\nthree');
-  button(element, 'Read').click();
-  await eventually(() => expect(reader(element).querySelectorAll('p').length).toBe(3));
-  const [first, , last] = reader(element).querySelectorAll('p');
-  let changes = 0;
-  const seen = new MutationObserver(() => changes++);
-  seen.observe(reader(element), { subtree: true, childList: true, characterData: true });
-  [...' and more'].forEach((letter, n) => page.receive([{ from: 8 + n, to: 8 + n, insert: letter }]));
-  expect(changes).toBe(0);
-  await eventually(() => expect(reader(element).querySelectorAll('p')[1]?.textContent).toBe('two and more'));
-  seen.disconnect();
-  expect(changes).toBe(1);
-  expect(reader(element).querySelectorAll('p')[0]).toBe(first);
-  expect(reader(element).querySelectorAll('p')[2]).toBe(last);
-});
+test(
+  'what others write appears when they pause, and only in its own paragraph',
+  { tags: 'rest' },
+  async () => {
+    const { element, page } = await open('one\n\ntwo\n\nthree');
+    button(element, 'Read').click();
+    await eventually(() => expect(reader(element).querySelectorAll('p').length).toBe(3));
+    const [first, , last] = reader(element).querySelectorAll('p');
+    let changes = 0;
+    const seen = new MutationObserver(() => changes++);
+    seen.observe(reader(element), { subtree: true, childList: true, characterData: true });
+    [...' and more'].forEach((letter, n) => page.receive([{ from: 8 + n, to: 8 + n, insert: letter }]));
+    expect(changes).toBe(0);
+    await eventually(() =>
+      expect(reader(element).querySelectorAll('p')[1]?.textContent).toBe('two and more'),
+    );
+    seen.disconnect();
+    expect(changes).toBe(1);
+    expect(reader(element).querySelectorAll('p')[0]).toBe(first);
+    expect(reader(element).querySelectorAll('p')[2]).toBe(last);
+  },
+);
 
 test('a page that several people wrote says so under its title', async () => {
   const under = (element: WsPage): string =>

@@ -43,7 +43,7 @@ async function choose(name: string, label: string, nth = 0): Promise<void> {
 }
 
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
-  test('of people with several devices, and of each question', { tags: 'rest' }, async () => {
+  test('of people with several devices, and of each question', { tags: 'slow' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     persons.ours = [device(0), device(1)];
     persons.asker = device(2);
@@ -97,16 +97,20 @@ test('what another device asks stands at the edge until it is answered', async (
   expect(persons.said).toEqual(['yes']);
 });
 
-test('a person with two devices is one in the list, and a lost one of ours is taken out', async () => {
-  persons.ours = [device(0), device(1)];
-  persons.theirs = [[device(2), device(3)]];
-  await open();
-  expect(named('Bo').elements()).toHaveLength(1);
-  expect(named('Ana').elements()).toHaveLength(0);
-  expect(named('Another device').elements()).toHaveLength(2);
-  await choose('Ana', 'This device is lost…');
-  await page.getByRole('button', { name: 'Mark it as lost' }).click();
-  await expect.poll(() => persons.said).toEqual(['lost 1']);
-  show();
-  await expect.element(named('Ana')).toBeVisible();
-});
+test(
+  'a person with two devices is one in the list, and a lost one of ours is taken out',
+  { tags: 'rest' },
+  async () => {
+    persons.ours = [device(0), device(1)];
+    persons.theirs = [[device(2), device(3)]];
+    await open();
+    expect(named('Bo').elements()).toHaveLength(1);
+    expect(named('Ana').elements()).toHaveLength(0);
+    expect(named('Another device').elements()).toHaveLength(2);
+    await choose('Ana', 'This device is lost…');
+    await page.getByRole('button', { name: 'Mark it as lost' }).click();
+    await expect.poll(() => persons.said).toEqual(['lost 1']);
+    show();
+    await expect.element(named('Ana')).toBeVisible();
+  },
+);

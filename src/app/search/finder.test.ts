@@ -92,7 +92,7 @@ describe('Finder', () => {
     expect(finder.find('rope', 50).found).toEqual([]);
   });
 
-  test('no text and no query throws, and every place lies in its document', { tags: 'rest' }, () => {
+  test('no text and no query throws, and every place lies in its document', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(
         fc.string({ unit: 'binary', maxLength: 300 }),

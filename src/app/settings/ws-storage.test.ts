@@ -58,29 +58,33 @@ test('a file that is read in: what became of it is said, in words for each refus
   expect(takenSentence({ ok: true, added: 1 })).toBe('1 change added. Nothing was replaced.');
 });
 
-test('a backup offers its link, and one of another space asks for that space’s', async () => {
-  const saved: string[] = [];
-  vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(function (this: HTMLAnchorElement) {
-    saved.push(this.download);
-  });
-  await page.getByRole('button', { name: 'Back up this space' }).click();
-  await expect.element(page.getByText('Nobody can open it without the link')).toBeVisible();
-  await page.getByRole('button', { name: 'Save the link' }).click();
-  expect(saved).toEqual([
-    expect.stringMatching(/^words \d{4}-\d\d-\d\d\.peerloom$/),
-    expect.stringMatching(/^words \d{4}-\d\d-\d\d link\.txt$/),
-  ]);
-  const { storage } = element.session ?? new PlainSession();
-  vi.spyOn(storage, 'take').mockResolvedValue({ ok: false, reason: 'another-space', added: 0 });
-  const carry = vi.spyOn(storage, 'carry');
-  await userEvent.upload(page.getByLabelText('Restore from a file'), new File(['x'], 'other.peerloom'));
-  await page.getByRole('textbox', { name: 'Link of that space' }).fill('https://example.org/s#abc');
-  expect(await accessibilityFaults()).toEqual([]);
-  await userEvent.keyboard('{Enter}');
-  await expect.element(page.getByText('needs the link that its space had')).toBeVisible();
-  expect(carry).toHaveBeenCalledWith(expect.any(File), 'https://example.org/s#abc');
-  vi.restoreAllMocks();
-});
+test(
+  'a backup offers its link, and one of another space asks for that space’s',
+  { tags: 'rest' },
+  async () => {
+    const saved: string[] = [];
+    vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(function (this: HTMLAnchorElement) {
+      saved.push(this.download);
+    });
+    await page.getByRole('button', { name: 'Back up this space' }).click();
+    await expect.element(page.getByText('Nobody can open it without the link')).toBeVisible();
+    await page.getByRole('button', { name: 'Save the link' }).click();
+    expect(saved).toEqual([
+      expect.stringMatching(/^words \d{4}-\d\d-\d\d\.peerloom$/),
+      expect.stringMatching(/^words \d{4}-\d\d-\d\d link\.txt$/),
+    ]);
+    const { storage } = element.session ?? new PlainSession();
+    vi.spyOn(storage, 'take').mockResolvedValue({ ok: false, reason: 'another-space', added: 0 });
+    const carry = vi.spyOn(storage, 'carry');
+    await userEvent.upload(page.getByLabelText('Restore from a file'), new File(['x'], 'other.peerloom'));
+    await page.getByRole('textbox', { name: 'Link of that space' }).fill('https://example.org/s#abc');
+    expect(await accessibilityFaults()).toEqual([]);
+    await userEvent.keyboard('{Enter}');
+    await expect.element(page.getByText('needs the link that its space had')).toBeVisible();
+    expect(carry).toHaveBeenCalledWith(expect.any(File), 'https://example.org/s#abc');
+    vi.restoreAllMocks();
+  },
+);
 
 test('an incomplete backup says so, and has another name than a whole one', async () => {
   const click = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
@@ -93,7 +97,7 @@ test('an incomplete backup says so, and has another name than a whole one', asyn
   vi.restoreAllMocks();
 });
 
-test('compacting is offered to the founder once it saves 2 MB', async () => {
+test('compacting is offered to the founder once it saves 2 MB', { tags: 'rest' }, async () => {
   const button = page.getByRole('button', { name: 'Compact this space' });
   const compact = vi.fn(() => Promise.resolve());
   const isOffered = async (mayCompact: boolean, signatureBytes: number) => {

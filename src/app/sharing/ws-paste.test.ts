@@ -33,33 +33,41 @@ test.each(['light', 'dark'])(
   },
 );
 
-test('keyboard: it opens, makes an offer and takes an answer without a pointer', async () => {
-  await page.viewport(1280, 800);
-  showSpace(root(), new PlainSession('words'), { joining: false });
-  await page.getByRole('button', { name: 'Share' }).click();
-  await expectFocus(box('Invitation link'));
-  await expect.element(page.getByText('Trouble connecting?')).toBeVisible();
-  await userEvent.keyboard('{Tab}{Tab}{Tab}{Enter}{Tab}{Enter}');
-  await expect.element(box('Code to send')).toHaveValue('an offer');
-  (box('Code they replied with').element() as HTMLElement).focus();
-  await userEvent.keyboard('an answer{Tab}{Enter}');
-  await expect.element(page.getByRole('button', { name: 'Create a code' })).toBeVisible();
-});
+test(
+  'keyboard: it opens, makes an offer and takes an answer without a pointer',
+  { tags: 'rest' },
+  async () => {
+    await page.viewport(1280, 800);
+    showSpace(root(), new PlainSession('words'), { joining: false });
+    await page.getByRole('button', { name: 'Share' }).click();
+    await expectFocus(box('Invitation link'));
+    await expect.element(page.getByText('Trouble connecting?')).toBeVisible();
+    await userEvent.keyboard('{Tab}{Tab}{Tab}{Enter}{Tab}{Enter}');
+    await expect.element(box('Code to send')).toHaveValue('an offer');
+    (box('Code they replied with').element() as HTMLElement).focus();
+    await userEvent.keyboard('an answer{Tab}{Enter}');
+    await expect.element(page.getByRole('button', { name: 'Create a code' })).toBeVisible();
+  },
+);
 
 describe('what it does', () => {
-  test('an offer is shown whole; a wrong answer says why and may be tried again', async () => {
-    await open();
-    await page.getByRole('button', { name: 'Create a code' }).click();
-    await expect.element(box('Code to send')).toHaveValue('an offer');
-    await box('Code they replied with').fill('something else');
-    await page.getByRole('button', { name: 'Connect' }).click();
-    await expect.element(page.getByText('This code has been used.')).toBeVisible();
-    await box('Code they replied with').fill('an answer');
-    await page.getByRole('button', { name: 'Connect' }).click();
-    await expect.element(page.getByText('Connecting…')).toBeVisible();
-  });
+  test(
+    'an offer is shown whole; a wrong answer says why and may be tried again',
+    { tags: 'rest' },
+    async () => {
+      await open();
+      await page.getByRole('button', { name: 'Create a code' }).click();
+      await expect.element(box('Code to send')).toHaveValue('an offer');
+      await box('Code they replied with').fill('something else');
+      await page.getByRole('button', { name: 'Connect' }).click();
+      await expect.element(page.getByText('This code has been used.')).toBeVisible();
+      await box('Code they replied with').fill('an answer');
+      await page.getByRole('button', { name: 'Connect' }).click();
+      await expect.element(page.getByText('Connecting…')).toBeVisible();
+    },
+  );
 
-  test('an offer that was pasted is answered', async () => {
+  test('an offer that was pasted is answered', { tags: 'rest' }, async () => {
     await open();
     await box('Code you were sent').fill('an offer');
     await page.getByRole('button', { name: 'Reply with a code' }).click();

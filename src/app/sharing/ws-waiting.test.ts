@@ -46,23 +46,27 @@ describe.each([
   });
 });
 
-test('there is no page, nothing to share and no copy of nothing until someone is reached, and then a caret', async () => {
-  const session = comeBack();
-  await expect.element(title).toBeVisible();
-  for (const absent of [
-    page.getByRole('region', { name: 'People' }),
-    editor,
-    page.getByRole('button', { name: 'Share' }),
-  ])
-    await expect.element(absent).not.toBeInTheDocument();
-  session.show(together, ['Ana']);
-  await hasCaret();
-  await expect.element(title).not.toBeInTheDocument();
-  await expect.element(page.getByRole('button', { name: 'Share' })).toBeVisible();
-  await expect
-    .element(page.getByRole('status').filter({ hasText: 'The space you were waiting for is here.' }))
-    .toBeVisible();
-});
+test(
+  'there is no page, nothing to share and no copy of nothing until someone is reached, and then a caret',
+  { tags: 'rest' },
+  async () => {
+    const session = comeBack();
+    await expect.element(title).toBeVisible();
+    for (const absent of [
+      page.getByRole('region', { name: 'People' }),
+      editor,
+      page.getByRole('button', { name: 'Share' }),
+    ])
+      await expect.element(absent).not.toBeInTheDocument();
+    session.show(together, ['Ana']);
+    await hasCaret();
+    await expect.element(title).not.toBeInTheDocument();
+    await expect.element(page.getByRole('button', { name: 'Share' })).toBeVisible();
+    await expect
+      .element(page.getByRole('status').filter({ hasText: 'The space you were waiting for is here.' }))
+      .toBeVisible();
+  },
+);
 
 test('people who made the space, or have met the others before, are never kept from the page', async () => {
   const session = new PlainSession();
@@ -86,26 +90,30 @@ test('the network that is off in this tab is switched on there', { tags: 'rest' 
 test.each([
   ['nothing was written, the page gives way', '', false],
   ['something was written, the page stays, and so does the note', 'quick', true],
-])('a guest whom nobody has answered for ten seconds: where %s', async (_, words, stays) => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  const session = new PlainSession();
-  session.awaitedSince = 'now';
-  showSpace(root(), session, { joining: true });
-  const passes = async (ms: number) => {
-    await vi.advanceTimersByTimeAsync(ms);
-    await new Promise(requestAnimationFrame);
-  };
-  while (document.activeElement?.getAttribute('aria-label') !== 'Page') await passes(10);
-  if (words !== '') await userEvent.keyboard(words);
-  expect(session.page.text()).toBe(words);
-  await passes(nobodyAfterMs - 1000);
-  expect(document.querySelector('ws-page')).not.toBeNull();
-  await passes(2000);
-  vi.useRealTimers();
-  if (stays) await hasCaret();
-  else {
-    await expect.element(title).toBeVisible();
-    await expectFocus(title);
-  }
-  await expect.element(page.getByRole('button', { name: 'Looking for the others…' })).toBeVisible();
-});
+])(
+  'a guest whom nobody has answered for ten seconds: where %s',
+  { tags: 'rest' },
+  async (_, words, stays) => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const session = new PlainSession();
+    session.awaitedSince = 'now';
+    showSpace(root(), session, { joining: true });
+    const passes = async (ms: number) => {
+      await vi.advanceTimersByTimeAsync(ms);
+      await new Promise(requestAnimationFrame);
+    };
+    while (document.activeElement?.getAttribute('aria-label') !== 'Page') await passes(10);
+    if (words !== '') await userEvent.keyboard(words);
+    expect(session.page.text()).toBe(words);
+    await passes(nobodyAfterMs - 1000);
+    expect(document.querySelector('ws-page')).not.toBeNull();
+    await passes(2000);
+    vi.useRealTimers();
+    if (stays) await hasCaret();
+    else {
+      await expect.element(title).toBeVisible();
+      await expectFocus(title);
+    }
+    await expect.element(page.getByRole('button', { name: 'Looking for the others…' })).toBeVisible();
+  },
+);

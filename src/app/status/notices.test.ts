@@ -105,7 +105,7 @@ test('“Back online” expires, and Review is then in the sidebar', { tags: 're
   await expect.element(button('Review')).not.toBeInTheDocument();
 });
 
-test('on a phone, no message covers the line being typed', { tags: 'rest' }, async () => {
+test('on a phone, no message covers the line being typed', { tags: 'slow' }, async () => {
   await page.viewport(390, 420);
   await open();
   await editor.click();
@@ -165,7 +165,7 @@ test(
   },
 );
 
-test('a notice says that the server slows changes, for as long as it does', async () => {
+test('a notice says that the server slows changes, for as long as it does', { tags: 'rest' }, async () => {
   let isSlowed = true;
   Object.assign(session, { isSlowed: () => isSlowed });
   await open();

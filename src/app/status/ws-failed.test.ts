@@ -7,22 +7,26 @@ import { screenForEach } from '../testing/screen.ts';
 const root = screenForEach();
 const link = 'https://peerloom.example/s#AQEabc';
 
-test.each(['light', 'dark'])('if copying is refused, the link is there to select, %s', async scheme => {
-  document.documentElement.style.setProperty('color-scheme', scheme);
-  await page.viewport(390, 780);
-  vi.spyOn(navigator.clipboard, 'writeText').mockRejectedValueOnce(new DOMException('', 'NotAllowedError'));
-  showFailed(
-    root(),
-    inProgram('Instagram', link, () => undefined),
-  );
-  expect(page.getByRole('textbox').query()).toBeNull();
-  await page.getByRole('button', { name: 'Copy link' }).click();
-  const field = page.getByRole('textbox', { name: 'Link' });
-  await expect.element(field).toHaveValue(link);
-  expect((field.element() as HTMLInputElement).selectionEnd).toBe(link.length);
-  expect(await faultsInTheme(scheme)).toEqual([]);
-  expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
-});
+test.each(['light', 'dark'])(
+  'if copying is refused, the link is there to select, %s',
+  { tags: 'rest' },
+  async scheme => {
+    document.documentElement.style.setProperty('color-scheme', scheme);
+    await page.viewport(390, 780);
+    vi.spyOn(navigator.clipboard, 'writeText').mockRejectedValueOnce(new DOMException('', 'NotAllowedError'));
+    showFailed(
+      root(),
+      inProgram('Instagram', link, () => undefined),
+    );
+    expect(page.getByRole('textbox').query()).toBeNull();
+    await page.getByRole('button', { name: 'Copy link' }).click();
+    const field = page.getByRole('textbox', { name: 'Link' });
+    await expect.element(field).toHaveValue(link);
+    expect((field.element() as HTMLInputElement).selectionEnd).toBe(link.length);
+    expect(await faultsInTheme(scheme)).toEqual([]);
+    expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
+  },
+);
 
 test.each(['The quota has been exceeded.', 'The quota has been exceeded', ''])(
   'a sentence of the browser’s ends in one full stop: %j',

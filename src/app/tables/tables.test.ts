@@ -125,117 +125,127 @@ const anyStep = fc.tuple(
   fc.nat(5),
 );
 
-test('[TABLE1] [TABLE3] [TABLE4] [TABLE5] [TABLE7] every letter stays once in its row and column, or is in Review', () => {
-  const starts = fc.constantFrom(table, `T\n\n${table}\n\nE`);
-  fc.assert(
-    fc.property(starts, fc.noBias(fc.array(anyStep, { maxLength: 40, size: 'max' })), (start, steps) => {
-      const { devices, settle } = devicesOn(start, 3);
-      const authors = new Map<string, Device | undefined>(
-        lettersIn(start).map(letter => [letter, undefined]),
-      );
-      const deleted = new Set<string>();
-      /** For two letters: whether they share a row, and a column. That must never change. */
-      const relations = new Map<string, unknown>();
-      const look = (device: Device): void => {
-        const { shown } = device;
-        const grid = gridOf(shown);
-        const reading = new LabelledTables(device.text);
-        const faults = [...reading.tables.keys()]
-          .filter(one => !reading.isTrusted(one))
-          .map(() => 'untrusted');
-        if (shown.split('|').length - 1 !== (grid[0] ? (grid.length + 1) * (grid[0].length + 1) : 0))
-          faults.push('ragged');
-        if (new Set(lettersIn(shown)).size < lettersIn(shown).length) faults.push('doubled');
-        const places = grid.flatMap((cells, row) =>
-          cells.flatMap((cell, column) => lettersIn(cell).map(letter => ({ letter, row, column }))),
+test(
+  '[TABLE1] [TABLE3] [TABLE4] [TABLE5] [TABLE7] every letter stays once in its row and column, or is in Review',
+  { tags: 'rest' },
+  () => {
+    const starts = fc.constantFrom(table, `T\n\n${table}\n\nE`);
+    fc.assert(
+      fc.property(starts, fc.noBias(fc.array(anyStep, { maxLength: 40, size: 'max' })), (start, steps) => {
+        const { devices, settle } = devicesOn(start, 3);
+        const authors = new Map<string, Device | undefined>(
+          lettersIn(start).map(letter => [letter, undefined]),
         );
-        const relate = (key: string, relation: unknown): void => {
-          if ((relations.get(key) ?? relation) !== relation) faults.push(`moved ${key}`);
-          relations.set(key, relation);
-        };
-        for (const letter of lettersIn(shown))
-          relate(
-            letter,
-            places.some(one => one.letter === letter),
+        const deleted = new Set<string>();
+        /** For two letters: whether they share a row, and a column. That must never change. */
+        const relations = new Map<string, unknown>();
+        const look = (device: Device): void => {
+          const { shown } = device;
+          const grid = gridOf(shown);
+          const reading = new LabelledTables(device.text);
+          const faults = [...reading.tables.keys()]
+            .filter(one => !reading.isTrusted(one))
+            .map(() => 'untrusted');
+          if (shown.split('|').length - 1 !== (grid[0] ? (grid.length + 1) * (grid[0].length + 1) : 0))
+            faults.push('ragged');
+          if (new Set(lettersIn(shown)).size < lettersIn(shown).length) faults.push('doubled');
+          const places = grid.flatMap((cells, row) =>
+            cells.flatMap((cell, column) => lettersIn(cell).map(letter => ({ letter, row, column }))),
           );
-        for (const a of places)
-          for (const b of places)
-            if (a.letter < b.letter)
-              relate(a.letter + b.letter, Number(a.row === b.row) + 2 * Number(a.column === b.column));
-        if (faults.length > 0) throw new Error(`${faults.join()} in\n${shown}`);
-      };
-      look(devices[0]!);
-      for (const [n, [who, name, row, column]] of steps.entries()) {
-        const device = devices[who]!;
-        const before = device.shown;
-        const letter = String.fromCharCode(0x410 + n);
-        device.undo.closeGroup();
-        if (name === 'receive') device.receive(devices[row % 3]!.log, column || Infinity);
-        else if (name === 'type') device.type(letter, row, column);
-        else if (name === 'below')
-          device.run(({ doc }) => ({ changes: { from: doc.length, insert: `\n\n${letter}` } }), 0, 0);
-        else if (name === 'undo' || name === 'redo') device.transact(one => revertEdit(one, name));
-        else device.run(commands[name as keyof typeof commands], row, column);
-        const after = device.text.toString();
-        if (after.includes(letter)) authors.set(letter, device);
-        for (const gone of name === 'receive' ? [] : lettersIn(before).filter(one => !after.includes(one))) {
-          if (name === 'undo' && !deleted.has(gone))
-            expect(authors.get(gone) === device, `undo took ${gone}`).toBe(true);
-          deleted.add(gone);
-        }
-        device.tidy();
-        look(device);
-      }
-      settle();
-      devices.forEach(look);
-      expect(new Set(devices.map(({ shown }) => shown)).size).toBe(1);
-      const kept = devices.map(({ shown, review }) => shown + review).join();
-      expect([...authors.keys()].filter(letter => !deleted.has(letter) && !kept.includes(letter))).toEqual(
-        [],
-      );
-    }),
-    { numRuns: 40 },
-  );
-});
-
-test('[TABLE2] commands do to a moved table what they do to a grid, also after saving it', () => {
-  const anyCommand = fc.constantFrom(...(Object.keys(commands).slice(0, -1) as (keyof typeof commands)[]));
-  fc.assert(
-    fc.property(
-      fc.array(fc.tuple(anyCommand, fc.nat(5), fc.nat(5)), { maxLength: 20, size: 'max' }),
-      steps => {
-        const [device] = devicesOn(table, 1).devices as [Device];
-        for (const [n, [name, y, x]] of steps.entries()) {
-          const grid = gridOf(device.shown);
-          const width = grid[0]!.length;
-          const row = y % grid.length;
-          const column = x % width;
-          const swap = (items: unknown[], at: number, first: number) =>
-            at >= first && items.splice(at, 2, ...items.slice(at, at + 2).toReversed());
-          grid[row]![column]! += String(n);
-          device.type(String(n), row, column);
-          if (name === 'up' || name === 'down') swap(grid, row - Number(name === 'up'), 1);
-          if (name === 'rowBelow' || (name === 'rowAbove' && row > 0))
-            grid.splice(row + Number(name === 'rowBelow'), 0, Array<string>(width).fill(''));
-          if (name === 'deleteRow' && row > 0) grid.splice(row, 1);
-          for (const cells of grid) {
-            if (name === 'left' || name === 'right') swap(cells, column - Number(name === 'left'), 0);
-            if (name.startsWith('column')) cells.splice(column + Number(name === 'columnRight'), 0, '');
-            if (name === 'deleteColumn' && width > 1) cells.splice(column, 1);
+          const relate = (key: string, relation: unknown): void => {
+            if ((relations.get(key) ?? relation) !== relation) faults.push(`moved ${key}`);
+            relations.set(key, relation);
+          };
+          for (const letter of lettersIn(shown))
+            relate(
+              letter,
+              places.some(one => one.letter === letter),
+            );
+          for (const a of places)
+            for (const b of places)
+              if (a.letter < b.letter)
+                relate(a.letter + b.letter, Number(a.row === b.row) + 2 * Number(a.column === b.column));
+          if (faults.length > 0) throw new Error(`${faults.join()} in\n${shown}`);
+        };
+        look(devices[0]!);
+        for (const [n, [who, name, row, column]] of steps.entries()) {
+          const device = devices[who]!;
+          const before = device.shown;
+          const letter = String.fromCharCode(0x410 + n);
+          device.undo.closeGroup();
+          if (name === 'receive') device.receive(devices[row % 3]!.log, column || Infinity);
+          else if (name === 'type') device.type(letter, row, column);
+          else if (name === 'below')
+            device.run(({ doc }) => ({ changes: { from: doc.length, insert: `\n\n${letter}` } }), 0, 0);
+          else if (name === 'undo' || name === 'redo') device.transact(one => revertEdit(one, name));
+          else device.run(commands[name as keyof typeof commands], row, column);
+          const after = device.text.toString();
+          if (after.includes(letter)) authors.set(letter, device);
+          for (const gone of name === 'receive'
+            ? []
+            : lettersIn(before).filter(one => !after.includes(one))) {
+            if (name === 'undo' && !deleted.has(gone))
+              expect(authors.get(gone) === device, `undo took ${gone}`).toBe(true);
+            deleted.add(gone);
           }
-          device.run(commands[name], row, column);
-          expect(gridOf(device.shown)).toEqual(grid);
+          device.tidy();
+          look(device);
         }
-        const saved = decodeTextState(encodeTextState(device.text), {
-          replicaId: replica(9),
-          counter: { next: 0 },
-        });
-        expect(saved.ok && tableOrders(saved.value)).toEqual(tableOrders(device.text));
-      },
-    ),
-    { numRuns: 30 },
-  );
-});
+        settle();
+        devices.forEach(look);
+        expect(new Set(devices.map(({ shown }) => shown)).size).toBe(1);
+        const kept = devices.map(({ shown, review }) => shown + review).join();
+        expect([...authors.keys()].filter(letter => !deleted.has(letter) && !kept.includes(letter))).toEqual(
+          [],
+        );
+      }),
+      { numRuns: 40 },
+    );
+  },
+);
+
+test(
+  '[TABLE2] commands do to a moved table what they do to a grid, also after saving it',
+  { tags: 'rest' },
+  () => {
+    const anyCommand = fc.constantFrom(...(Object.keys(commands).slice(0, -1) as (keyof typeof commands)[]));
+    fc.assert(
+      fc.property(
+        fc.array(fc.tuple(anyCommand, fc.nat(5), fc.nat(5)), { maxLength: 20, size: 'max' }),
+        steps => {
+          const [device] = devicesOn(table, 1).devices as [Device];
+          for (const [n, [name, y, x]] of steps.entries()) {
+            const grid = gridOf(device.shown);
+            const width = grid[0]!.length;
+            const row = y % grid.length;
+            const column = x % width;
+            const swap = (items: unknown[], at: number, first: number) =>
+              at >= first && items.splice(at, 2, ...items.slice(at, at + 2).toReversed());
+            grid[row]![column]! += String(n);
+            device.type(String(n), row, column);
+            if (name === 'up' || name === 'down') swap(grid, row - Number(name === 'up'), 1);
+            if (name === 'rowBelow' || (name === 'rowAbove' && row > 0))
+              grid.splice(row + Number(name === 'rowBelow'), 0, Array<string>(width).fill(''));
+            if (name === 'deleteRow' && row > 0) grid.splice(row, 1);
+            for (const cells of grid) {
+              if (name === 'left' || name === 'right') swap(cells, column - Number(name === 'left'), 0);
+              if (name.startsWith('column')) cells.splice(column + Number(name === 'columnRight'), 0, '');
+              if (name === 'deleteColumn' && width > 1) cells.splice(column, 1);
+            }
+            device.run(commands[name], row, column);
+            expect(gridOf(device.shown)).toEqual(grid);
+          }
+          const saved = decodeTextState(encodeTextState(device.text), {
+            replicaId: replica(9),
+            counter: { next: 0 },
+          });
+          expect(saved.ok && tableOrders(saved.value)).toEqual(tableOrders(device.text));
+        },
+      ),
+      { numRuns: 30 },
+    );
+  },
+);
 
 test('[TABLE8] two people who fill one empty row get a row each', () => {
   const { devices, settle } = devicesOn(table, 2);

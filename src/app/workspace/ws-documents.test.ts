@@ -53,7 +53,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   test.each([
     ['a board', boardId, 'Name of the board'],
     ['a poll', pollId, 'Name of the poll'],
-  ])('of %s, wide and on a phone, without sideways scroll', { tags: 'rest' }, async (_name, id, field) => {
+  ])('of %s, wide and on a phone, without sideways scroll', { tags: 'slow' }, async (_name, id, field) => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     open(id);
     await expect.element(page.getByRole('textbox', { name: field })).toBeVisible();
@@ -77,7 +77,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
   });
 
-  test('of a card that is open, and of a menu', { tags: 'rest' }, async () => {
+  test('of a card that is open, and of a menu', { tags: 'slow' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     open(boardId);
     await page.getByRole('button', { name: 'cloth' }).click();
@@ -91,49 +91,61 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
 });
 
 describe('keyboard', () => {
-  test('Space picks a card up, arrows move it, Space drops it, Escape puts it back; each is said aloud', async () => {
-    open(boardId);
-    const card = page.getByRole('button', { name: 'cloth' });
-    await expect.element(card).toBeVisible();
-    (card.element() as HTMLElement).focus();
-    await userEvent.keyboard(' {ArrowDown}{ArrowRight}{ArrowRight} ');
-    expect(columns()).toEqual(['To do: lanterns charts', 'On it:', 'Done: cloth']);
-    await expect.element(page.getByText('Dropped cloth in Done, 1 of 1.')).toBeInTheDocument();
-    await userEvent.keyboard(' {ArrowLeft}{Escape}');
-    expect(columns()).toEqual(['To do: lanterns charts', 'On it:', 'Done: cloth']);
-    await userEvent.keyboard('{Enter}');
-    await expectFocus(page.getByRole('textbox', { name: 'Title', exact: true }));
-  });
+  test(
+    'Space picks a card up, arrows move it, Space drops it, Escape puts it back; each is said aloud',
+    { tags: 'rest' },
+    async () => {
+      open(boardId);
+      const card = page.getByRole('button', { name: 'cloth' });
+      await expect.element(card).toBeVisible();
+      (card.element() as HTMLElement).focus();
+      await userEvent.keyboard(' {ArrowDown}{ArrowRight}{ArrowRight} ');
+      expect(columns()).toEqual(['To do: lanterns charts', 'On it:', 'Done: cloth']);
+      await expect.element(page.getByText('Dropped cloth in Done, 1 of 1.')).toBeInTheDocument();
+      await userEvent.keyboard(' {ArrowLeft}{Escape}');
+      expect(columns()).toEqual(['To do: lanterns charts', 'On it:', 'Done: cloth']);
+      await userEvent.keyboard('{Enter}');
+      await expectFocus(page.getByRole('textbox', { name: 'Title', exact: true }));
+    },
+  );
 
-  test('a menu opens at its first item, goes round by arrows, and gives the focus back', async () => {
-    open(boardId);
-    const button = page.getByRole('button', { name: 'New document' });
-    await expect.element(button).toBeVisible();
-    (button.element() as HTMLElement).focus();
-    await userEvent.keyboard('{Enter}');
-    await expectFocus(page.getByRole('menuitem', { name: 'Page' }));
-    await userEvent.keyboard('{ArrowUp}');
-    await expectFocus(page.getByRole('menuitem', { name: 'New folder…' }));
-    await userEvent.keyboard('{Escape}');
-    await expectFocus(button);
-  });
+  test(
+    'a menu opens at its first item, goes round by arrows, and gives the focus back',
+    { tags: 'rest' },
+    async () => {
+      open(boardId);
+      const button = page.getByRole('button', { name: 'New document' });
+      await expect.element(button).toBeVisible();
+      (button.element() as HTMLElement).focus();
+      await userEvent.keyboard('{Enter}');
+      await expectFocus(page.getByRole('menuitem', { name: 'Page' }));
+      await userEvent.keyboard('{ArrowUp}');
+      await expectFocus(page.getByRole('menuitem', { name: 'New folder…' }));
+      await userEvent.keyboard('{Escape}');
+      await expectFocus(button);
+    },
+  );
 });
 
 describe('behaviour', () => {
-  test('words typed into a name are not lost when others change something meanwhile', async () => {
-    open(pollId);
-    const name = page.getByRole('textbox', { name: 'Name of the poll' });
-    await expect.element(name).toBeVisible();
-    await name.fill('Which pier');
-    session.valuesOf(pollId).transact(document => document.root.set('several', true));
-    await expect.element(page.getByText('Choose as many as you like.')).toBeVisible();
-    await expect.element(name).toHaveValue('Which pier');
-    await userEvent.keyboard('{Enter}');
-    await page.getByRole('button', { name: 'Rename it' }).click();
-    await expect.element(page.getByRole('link', { name: 'Which pier' })).toBeVisible();
-  });
+  test(
+    'words typed into a name are not lost when others change something meanwhile',
+    { tags: 'rest' },
+    async () => {
+      open(pollId);
+      const name = page.getByRole('textbox', { name: 'Name of the poll' });
+      await expect.element(name).toBeVisible();
+      await name.fill('Which pier');
+      session.valuesOf(pollId).transact(document => document.root.set('several', true));
+      await expect.element(page.getByText('Choose as many as you like.')).toBeVisible();
+      await expect.element(name).toHaveValue('Which pier');
+      await userEvent.keyboard('{Enter}');
+      await page.getByRole('button', { name: 'Rename it' }).click();
+      await expect.element(page.getByRole('link', { name: 'Which pier' })).toBeVisible();
+    },
+  );
 
-  test('a document of an unknown kind is listed, kept, and said to be one', async () => {
+  test('a document of an unknown kind is listed, kept, and said to be one', { tags: 'rest' }, async () => {
     session.catalogue.transact(catalogue => {
       const entry = catalogue.map('documents').map(idOf(9));
       entry.set('kind', 'hologram');
@@ -144,26 +156,30 @@ describe('behaviour', () => {
     await expect.element(page.getByRole('link', { name: 'From next year' })).toBeVisible();
   });
 
-  test('dragging a card among a thousand looks at few, and the card lands where it is dropped', async () => {
-    session.valuesOf(boardId).transact(board => {
-      const [, column] = readBoard(board).columns;
-      for (let n = 1; n <= 1000; n++) if (column) addCard(board, column.id, `no. ${String(n)}`);
-    });
-    open(boardId);
-    const card = page.getByRole('button', { name: 'cloth' });
-    const to = page.getByRole('button', { name: 'no. 5', exact: true });
-    await expect.element(to).toBeVisible();
-    const drag = (type: string, on: Element, clientY = 0): boolean =>
-      on.dispatchEvent(new DragEvent(type, { clientY, bubbles: true, composed: true, cancelable: true }));
-    const { top } = to.element().getBoundingClientRect();
-    drag('dragstart', card.element());
-    const measured = vi.spyOn(Element.prototype, 'getBoundingClientRect');
-    drag('dragover', to.element(), top + 2);
-    expect(measured.mock.calls.length).toBeLessThan(20);
-    measured.mockRestore();
-    drag('drop', to.element(), top + 2);
-    expect(columns()[1]).toMatch(/^On it: no. 1 no. 2 no. 3 no. 4 cloth no. 5 no. 6 /);
-  });
+  test(
+    'dragging a card among a thousand looks at few, and the card lands where it is dropped',
+    { tags: 'rest' },
+    async () => {
+      session.valuesOf(boardId).transact(board => {
+        const [, column] = readBoard(board).columns;
+        for (let n = 1; n <= 1000; n++) if (column) addCard(board, column.id, `no. ${String(n)}`);
+      });
+      open(boardId);
+      const card = page.getByRole('button', { name: 'cloth' });
+      const to = page.getByRole('button', { name: 'no. 5', exact: true });
+      await expect.element(to).toBeVisible();
+      const drag = (type: string, on: Element, clientY = 0): boolean =>
+        on.dispatchEvent(new DragEvent(type, { clientY, bubbles: true, composed: true, cancelable: true }));
+      const { top } = to.element().getBoundingClientRect();
+      drag('dragstart', card.element());
+      const measured = vi.spyOn(Element.prototype, 'getBoundingClientRect');
+      drag('dragover', to.element(), top + 2);
+      expect(measured.mock.calls.length).toBeLessThan(20);
+      measured.mockRestore();
+      drag('drop', to.element(), top + 2);
+      expect(columns()[1]).toMatch(/^On it: no. 1 no. 2 no. 3 no. 4 cloth no. 5 no. 6 /);
+    },
+  );
 
   test('what is written on cards is text, whatever it looks like', async () => {
     session.valuesOf(boardId).transact(board => {
@@ -175,25 +191,29 @@ describe('behaviour', () => {
     expect('ran' in globalThis).toBe(false);
   });
 
-  test('titles stand at one place, and the columns of a board below its title', async () => {
-    const leftOf = (element: Element): number => Math.round(element.getBoundingClientRect().left);
-    const [boardName, pollName] = ['board', 'poll'].map(kind =>
-      page.getByRole('textbox', { name: `Name of the ${kind}` }),
-    );
-    open(pollId);
-    for (const width of [1280, 390]) {
-      await page.viewport(width, 780);
-      location.hash = documentHref(session.spaceId, pollId);
-      await expect.element(pollName!).toBeVisible();
-      const left = leftOf(pollName!.element());
-      location.hash = documentHref(session.spaceId, boardId);
-      await expect.element(boardName!).toBeVisible();
-      expect(leftOf(boardName!.element())).toBe(left);
-      expect(leftOf(page.getByRole('region', { name: 'To do' }).element())).toBe(left);
-    }
-  });
+  test(
+    'titles stand at one place, and the columns of a board below its title',
+    { tags: 'rest' },
+    async () => {
+      const leftOf = (element: Element): number => Math.round(element.getBoundingClientRect().left);
+      const [boardName, pollName] = ['board', 'poll'].map(kind =>
+        page.getByRole('textbox', { name: `Name of the ${kind}` }),
+      );
+      open(pollId);
+      for (const width of [1280, 390]) {
+        await page.viewport(width, 780);
+        location.hash = documentHref(session.spaceId, pollId);
+        await expect.element(pollName!).toBeVisible();
+        const left = leftOf(pollName!.element());
+        location.hash = documentHref(session.spaceId, boardId);
+        await expect.element(boardName!).toBeVisible();
+        expect(leftOf(boardName!.element())).toBe(left);
+        expect(leftOf(page.getByRole('region', { name: 'To do' }).element())).toBe(left);
+      }
+    },
+  );
 
-  test('a device remembers where it was', async () => {
+  test('a device remembers where it was', { tags: 'rest' }, async () => {
     open(pollId);
     await expect.element(page.getByRole('textbox', { name: 'Name of the poll' })).toBeVisible();
     expect(session.places.at(-1)).toEqual({

@@ -26,7 +26,7 @@ const slider = () => page.getByRole('slider');
 const asItWas = () => page.getByRole('region', { name: 'The page as it was' });
 
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
-  test('of the history and of the page as it was', { tags: 'rest' }, async () => {
+  test('of the history and of the page as it was', { tags: 'slow' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await open();
     await history().click();
@@ -48,7 +48,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
 });
 
 describe('keyboard', () => {
-  test('arrows go from tab to tab', async () => {
+  test('arrows go from tab to tab', { tags: 'rest' }, async () => {
     await open();
     (page.getByRole('tab', { name: 'People' }).element() as HTMLElement).focus();
     await userEvent.keyboard('{ArrowLeft}');
@@ -60,7 +60,7 @@ describe('keyboard', () => {
     await expect.poll(focused).toBe(page.getByRole('tab', { name: 'Comments' }).element());
   });
 
-  test('the slider goes through the moments and says each', async () => {
+  test('the slider goes through the moments and says each', { tags: 'rest' }, async () => {
     await open();
     await history().click();
     await expect.element(slider()).toHaveValue('3');
@@ -93,25 +93,29 @@ describe('behaviour', () => {
     expect(root().querySelector('ws-page')?.inert).toBe(true);
   });
 
-  test('the page as it was is drawn as the page is, with what that step changed', async () => {
-    await open();
-    session.page.history.note('# One\n\nTwo **words**', ana, false, 3_000_000);
-    session.page.history.note('# One\n\nThree **words**', { name: 'Yoko', colour: 1 }, true, 4_000_000);
-    session.page.history.note('# One', ana, false, 5_000_000);
-    await history().click();
-    await lines().nth(1).getByRole('button').click();
-    await expect.element(asItWas()).toBeVisible();
-    const shown = asItWas().element();
-    expect([...shown.querySelectorAll('.cm-line')].map(line => line.textContent)).toEqual([
-      'One',
-      '',
-      'Twohree words',
-    ]);
-    expect(shown.querySelector('ins')?.textContent).toContain('hree');
-    expect(shown.querySelector('del')?.textContent).toBe('wo');
-  });
+  test(
+    'the page as it was is drawn as the page is, with what that step changed',
+    { tags: 'rest' },
+    async () => {
+      await open();
+      session.page.history.note('# One\n\nTwo **words**', ana, false, 3_000_000);
+      session.page.history.note('# One\n\nThree **words**', { name: 'Yoko', colour: 1 }, true, 4_000_000);
+      session.page.history.note('# One', ana, false, 5_000_000);
+      await history().click();
+      await lines().nth(1).getByRole('button').click();
+      await expect.element(asItWas()).toBeVisible();
+      const shown = asItWas().element();
+      expect([...shown.querySelectorAll('.cm-line')].map(line => line.textContent)).toEqual([
+        'One',
+        '',
+        'Twohree words',
+      ]);
+      expect(shown.querySelector('ins')?.textContent).toContain('hree');
+      expect(shown.querySelector('del')?.textContent).toBe('wo');
+    },
+  );
 
-  test('a restore asks for that moment and shows the page as it is', async () => {
+  test('a restore asks for that moment and shows the page as it is', { tags: 'rest' }, async () => {
     await open();
     await history().click();
     await lines().nth(1).getByRole('button').click();

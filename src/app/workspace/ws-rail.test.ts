@@ -47,7 +47,7 @@ test(
 
 test(
   'keyboard: arrows go from row to row, and the way back remains after scrolling away',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     (link(2).element() as HTMLElement).focus();
     for (let n = 3; n <= 60; n++) {
@@ -85,7 +85,7 @@ test(
 
 test(
   'writing below the first line leaves the list as it is; another first line changes one row',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const redrawn = new Set<Element | null>();
     const watch = new MutationObserver(changes => {
@@ -134,7 +134,7 @@ test('a menu asks what it can do when it opens', { tags: 'rest' }, async () => {
 
 test(
   'the palette shows the first of many that are found, and says how many there are',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
     await expectFocus(page.getByRole('combobox', { name: 'Command or document' }));

@@ -27,7 +27,7 @@ async function open(text = '# Plan\n\nwords', joining = false): Promise<void> {
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   test(
     'of a space with people, its evidence, its colours and its share dialog',
-    { tags: 'rest' },
+    { tags: 'slow' },
     async () => {
       document.documentElement.style.setProperty('color-scheme', scheme);
       await open();
@@ -64,7 +64,7 @@ describe.each([
   ['light', 1280],
   ['dark', 390],
 ] as const)('what was lost and is back, or was shown and is not, %s', (scheme, width) => {
-  test('is said in a line under the bar, and closed by its button', async () => {
+  test('is said in a line under the bar, and closed by its button', { tags: 'rest' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(width, 780);
     await open();
@@ -85,18 +85,22 @@ describe.each([
 });
 
 describe('keyboard', () => {
-  test('the page has the caret when it opens; Escape closes what was opened and focus comes back', async () => {
-    await open();
-    await expectFocus(page.getByRole('textbox', { name: 'Page' }));
-    const share = page.getByRole('button', { name: 'Share' });
-    (share.element() as HTMLElement).focus();
-    await userEvent.keyboard('{Enter}');
-    await expectFocus(page.getByRole('textbox', { name: 'Invitation link' }));
-    await userEvent.keyboard('{Escape}');
-    await expectFocus(share);
-  });
+  test(
+    'the page has the caret when it opens; Escape closes what was opened and focus comes back',
+    { tags: 'rest' },
+    async () => {
+      await open();
+      await expectFocus(page.getByRole('textbox', { name: 'Page' }));
+      const share = page.getByRole('button', { name: 'Share' });
+      (share.element() as HTMLElement).focus();
+      await userEvent.keyboard('{Enter}');
+      await expectFocus(page.getByRole('textbox', { name: 'Invitation link' }));
+      await userEvent.keyboard('{Escape}');
+      await expectFocus(share);
+    },
+  );
 
-  test('on a phone People covers the page, takes the focus and gives it back', async () => {
+  test('on a phone People covers the page, takes the focus and gives it back', { tags: 'rest' }, async () => {
     await page.viewport(390, 780);
     await open();
     const people = page.getByRole('button', { name: 'People' });
@@ -109,7 +113,7 @@ describe('keyboard', () => {
 });
 
 describe('behaviour', () => {
-  test('the bar names the page as it is written', async () => {
+  test('the bar names the page as it is written', { tags: 'rest' }, async () => {
     await open('');
     await expect
       .element(page.getByRole('banner').getByRole('heading', { level: 1 }))
@@ -121,7 +125,7 @@ describe('behaviour', () => {
     expect(document.title).toBe('Ferry · Peerloom');
   });
 
-  test('the network switch cuts and says so', async () => {
+  test('the network switch cuts and says so', { tags: 'rest' }, async () => {
     await open();
     await page.getByRole('button', { name: 'Saved' }).click();
     await page.getByRole('switch', { name: 'Network' }).click();
@@ -133,35 +137,43 @@ describe('behaviour', () => {
       .toHaveAttribute('aria-checked', 'false');
   });
 
-  test('People opens when someone comes for the first time, and is as it was left from then on', async () => {
-    await open();
-    const people = page.getByRole('region', { name: 'People' });
-    await expect.element(page.getByRole('button', { name: 'People' })).toBeVisible();
-    await expect.element(people).not.toBeInTheDocument();
-    session.show(together(), ['Ana', 'Bo']);
-    await expect.element(people).toBeVisible();
-    await page.getByRole('button', { name: 'Close', exact: true }).click();
-    session.show(together({ peers: [peer(1), peer(2)] }), ['Ana', 'Bo']);
-    await expect.element(people).not.toBeInTheDocument();
-    render(nothing, root());
-    await open();
-    session.show(together(), ['Ana', 'Bo']);
-    await expect.element(page.getByText('on 2 of 3 devices')).toBeVisible();
-    await expect.element(people).not.toBeInTheDocument();
-  });
+  test(
+    'People opens when someone comes for the first time, and is as it was left from then on',
+    { tags: 'rest' },
+    async () => {
+      await open();
+      const people = page.getByRole('region', { name: 'People' });
+      await expect.element(page.getByRole('button', { name: 'People' })).toBeVisible();
+      await expect.element(people).not.toBeInTheDocument();
+      session.show(together(), ['Ana', 'Bo']);
+      await expect.element(people).toBeVisible();
+      await page.getByRole('button', { name: 'Close', exact: true }).click();
+      session.show(together({ peers: [peer(1), peer(2)] }), ['Ana', 'Bo']);
+      await expect.element(people).not.toBeInTheDocument();
+      render(nothing, root());
+      await open();
+      session.show(together(), ['Ana', 'Bo']);
+      await expect.element(page.getByText('on 2 of 3 devices')).toBeVisible();
+      await expect.element(people).not.toBeInTheDocument();
+    },
+  );
 
-  test('an avatar in the bar follows that person, and pressed once more it stops', async () => {
-    await open();
-    session.show(together(), ['Ana', 'Bo']);
-    const ana = page.getByRole('button', { name: 'Follow Ana' }).first();
-    await ana.click();
-    await expect.element(page.getByText('Following Ana')).toBeVisible();
-    await expect.element(ana).toHaveAttribute('aria-pressed', 'true');
-    await ana.click();
-    await expect.element(page.getByText('Following Ana')).not.toBeInTheDocument();
-  });
+  test(
+    'an avatar in the bar follows that person, and pressed once more it stops',
+    { tags: 'rest' },
+    async () => {
+      await open();
+      session.show(together(), ['Ana', 'Bo']);
+      const ana = page.getByRole('button', { name: 'Follow Ana' }).first();
+      await ana.click();
+      await expect.element(page.getByText('Following Ana')).toBeVisible();
+      await expect.element(ana).toHaveAttribute('aria-pressed', 'true');
+      await ana.click();
+      await expect.element(page.getByText('Following Ana')).not.toBeInTheDocument();
+    },
+  );
 
-  test('who opens something else follows nobody any more', async () => {
+  test('who opens something else follows nobody any more', { tags: 'rest' }, async () => {
     await open();
     session.show(together(), ['Ana', 'Bo']);
     session.carets.set(replica(1), { documentId: session.firstPage, at: 3 });
@@ -174,7 +186,7 @@ describe('behaviour', () => {
     await expect.element(page.getByRole('textbox', { name: 'Name of the board' })).toBeVisible();
   });
 
-  test('an empty space says what it is, and begins with one press', async () => {
+  test('an empty space says what it is, and begins with one press', { tags: 'rest' }, async () => {
     await open('');
     const start = page.getByRole('region', { name: 'Getting started' });
     await expect.element(start).toHaveTextContent('Everything stays on your own devices');
@@ -197,7 +209,7 @@ describe('behaviour', () => {
     await expect.poll(width).toBe(1);
   });
 
-  test('people change their name and colour in place', async () => {
+  test('people change their name and colour in place', { tags: 'rest' }, async () => {
     await open();
     await page.getByRole('button', { name: 'People' }).click();
     const name = page.getByRole('textbox', { name: 'Your name' });
@@ -211,7 +223,7 @@ describe('behaviour', () => {
     await expect.element(name).toHaveValue('Mika');
   });
 
-  test('a name that is half written stays as it is when others come', async () => {
+  test('a name that is half written stays as it is when others come', { tags: 'rest' }, async () => {
     await open();
     await page.getByRole('button', { name: 'People' }).click();
     const name = page.getByRole('textbox', { name: 'Your name' });
@@ -221,7 +233,7 @@ describe('behaviour', () => {
     await expect.element(name).toHaveValue('Mik');
   });
 
-  test('a blink of keeping is not shown, a longer one is', async () => {
+  test('a blink of keeping is not shown, a longer one is', { tags: 'rest' }, async () => {
     await open();
     session.show(together(), ['Ana', 'Bo']);
     const keeping = together({
@@ -259,7 +271,7 @@ describe('behaviour', () => {
     await expect.element(page.getByRole('button', { name: 'Saved' })).toBeVisible();
   });
 
-  test('the invitation is copied', async () => {
+  test('the invitation is copied', { tags: 'rest' }, async () => {
     const copied = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
     await open();
     await page.getByRole('button', { name: 'Share' }).click();

@@ -41,7 +41,7 @@ async function dismiss(): Promise<void> {
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   test.each([1280, 390])(
     'of everything that opens, %d px wide, without sideways scroll',
-    { tags: 'rest' },
+    { tags: 'slow' },
     async width => {
       document.documentElement.style.setProperty('color-scheme', scheme);
       await page.viewport(width, 780);
@@ -75,61 +75,73 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   );
 });
 
-test('Enter opens the first result, even for people who are quicker than the search', async () => {
-  const clicked: string[] = [];
-  const note = (event: Event) => clicked.push((event.composedPath()[0] as HTMLElement).innerText);
-  addEventListener('click', note);
-  await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
-  await expectFocus(field());
-  await userEvent.keyboard('search all{Enter}');
-  await expectFocus(page.getByRole('searchbox', { name: 'Search all documents' }));
-  await userEvent.keyboard('ferry{Enter}');
-  await expect.poll(() => clicked.at(-1)).toContain('The ferry leaves');
-  removeEventListener('click', note);
-});
+test(
+  'Enter opens the first result, even for people who are quicker than the search',
+  { tags: 'rest' },
+  async () => {
+    const clicked: string[] = [];
+    const note = (event: Event) => clicked.push((event.composedPath()[0] as HTMLElement).innerText);
+    addEventListener('click', note);
+    await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
+    await expectFocus(field());
+    await userEvent.keyboard('search all{Enter}');
+    await expectFocus(page.getByRole('searchbox', { name: 'Search all documents' }));
+    await userEvent.keyboard('ferry{Enter}');
+    await expect.poll(() => clicked.at(-1)).toContain('The ferry leaves');
+    removeEventListener('click', note);
+  },
+);
 
-test('keyboard: the palette goes up and down, finds by parts of words, runs, and closes by its own keys', async () => {
-  await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
-  await expectFocus(field());
-  const chosen = () => page.getByRole('option', { selected: true });
-  await expect.element(chosen()).toHaveTextContent('Plan for Saturday');
-  await userEvent.keyboard('{ArrowDown}');
-  await expect.element(chosen()).toHaveTextContent('Which harbour?');
-  await userEvent.keyboard('{ArrowUp}');
-  await expect.element(chosen()).toHaveTextContent('Plan for Saturday');
-  await userEvent.keyboard('{ArrowUp}');
-  await expect.element(chosen()).toHaveTextContent('Keyboard shortcuts');
-  // What comes meanwhile does not move what is chosen.
-  session.catalogue.transact(catalogue => {
-    addDocument(catalogue, newDocumentId(new Uint8Array(16).fill(3)), 'board', 'Another');
-  });
-  const rail = page.getByRole('link', { name: 'Another', includeHidden: true });
-  await expect.element(rail).toBeInTheDocument();
-  await expect.element(chosen()).toHaveTextContent('Keyboard shortcuts');
-  await userEvent.keyboard('netw off');
-  await expect.element(chosen()).toHaveTextContent('Network on or off');
-  await userEvent.keyboard('{Enter}');
-  expect(session.calls).toContain('network off');
-  await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
-  await expectFocus(field());
-  await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
-  await expect.element(page.getByRole('dialog', { name: 'Commands' })).not.toBeInTheDocument();
-});
+test(
+  'keyboard: the palette goes up and down, finds by parts of words, runs, and closes by its own keys',
+  { tags: 'rest' },
+  async () => {
+    await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
+    await expectFocus(field());
+    const chosen = () => page.getByRole('option', { selected: true });
+    await expect.element(chosen()).toHaveTextContent('Plan for Saturday');
+    await userEvent.keyboard('{ArrowDown}');
+    await expect.element(chosen()).toHaveTextContent('Which harbour?');
+    await userEvent.keyboard('{ArrowUp}');
+    await expect.element(chosen()).toHaveTextContent('Plan for Saturday');
+    await userEvent.keyboard('{ArrowUp}');
+    await expect.element(chosen()).toHaveTextContent('Keyboard shortcuts');
+    // What comes meanwhile does not move what is chosen.
+    session.catalogue.transact(catalogue => {
+      addDocument(catalogue, newDocumentId(new Uint8Array(16).fill(3)), 'board', 'Another');
+    });
+    const rail = page.getByRole('link', { name: 'Another', includeHidden: true });
+    await expect.element(rail).toBeInTheDocument();
+    await expect.element(chosen()).toHaveTextContent('Keyboard shortcuts');
+    await userEvent.keyboard('netw off');
+    await expect.element(chosen()).toHaveTextContent('Network on or off');
+    await userEvent.keyboard('{Enter}');
+    expect(session.calls).toContain('network off');
+    await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
+    await expectFocus(field());
+    await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
+    await expect.element(page.getByRole('dialog', { name: 'Commands' })).not.toBeInTheDocument();
+  },
+);
 
-test('keys work if letters are Cyrillic, and former ones if they type nothing', async () => {
-  const press = (key: string, code: string, held: KeyboardEventInit): boolean =>
-    dispatchEvent(new KeyboardEvent('keydown', { key, code, ctrlKey: true, cancelable: true, ...held }));
-  expect(press('ó', 'KeyO', { altKey: true, modifierAltGraph: true })).toBe(true);
-  expect(press('ó', 'KeyO', { altKey: true })).toBe(true);
-  expect(session.calls).toEqual([]);
-  expect(press('o', 'KeyO', { altKey: true })).toBe(false);
-  expect(session.calls).toEqual(['network off']);
-  expect(press('т', 'KeyN', {})).toBe(true);
-  expect(press('л', 'KeyK', {})).toBe(false);
-  await expectFocus(field());
-});
+test(
+  'keys work if letters are Cyrillic, and former ones if they type nothing',
+  { tags: 'rest' },
+  async () => {
+    const press = (key: string, code: string, held: KeyboardEventInit): boolean =>
+      dispatchEvent(new KeyboardEvent('keydown', { key, code, ctrlKey: true, cancelable: true, ...held }));
+    expect(press('ó', 'KeyO', { altKey: true, modifierAltGraph: true })).toBe(true);
+    expect(press('ó', 'KeyO', { altKey: true })).toBe(true);
+    expect(session.calls).toEqual([]);
+    expect(press('o', 'KeyO', { altKey: true })).toBe(false);
+    expect(session.calls).toEqual(['network off']);
+    expect(press('т', 'KeyN', {})).toBe(true);
+    expect(press('л', 'KeyK', {})).toBe(false);
+    await expectFocus(field());
+  },
+);
 
-test('a command that has nothing to do here is not there', async () => {
+test('a command that has nothing to do here is not there', { tags: 'rest' }, async () => {
   await command('settings');
   await expect.element(page.getByRole('heading', { name: 'Settings', level: 2 })).toBeVisible();
   await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
@@ -139,19 +151,23 @@ test('a command that has nothing to do here is not there', async () => {
   await expect.element(page.getByRole('option', { name: /Search for “print”/ })).toBeVisible();
 });
 
-test('Advanced stays open if the settings are drawn before the browser tells of the click', async () => {
-  await command('settings');
-  await expect.element(page.getByText('Advanced')).toBeVisible();
-  const summary = page.getByText('Advanced').element() as HTMLElement;
-  const settings = (summary.getRootNode() as ShadowRoot).host;
-  if (!(settings instanceof LitElement)) throw new Error('no settings');
-  summary.click();
-  settings.requestUpdate();
-  await settings.updateComplete;
-  expect(summary.closest('details')?.open).toBe(true);
-});
+test(
+  'Advanced stays open if the settings are drawn before the browser tells of the click',
+  { tags: 'rest' },
+  async () => {
+    await command('settings');
+    await expect.element(page.getByText('Advanced')).toBeVisible();
+    const summary = page.getByText('Advanced').element() as HTMLElement;
+    const settings = (summary.getRootNode() as ShadowRoot).host;
+    if (!(settings instanceof LitElement)) throw new Error('no settings');
+    summary.click();
+    settings.requestUpdate();
+    await settings.updateComplete;
+    expect(summary.closest('details')?.open).toBe(true);
+  },
+);
 
-test('settings change name, colour and network', async () => {
+test('settings change name, colour and network', { tags: 'rest' }, async () => {
   await command('settings');
   await page.getByRole('textbox', { name: 'Name', exact: true }).fill('Mika');
   await userEvent.keyboard('{Enter}');

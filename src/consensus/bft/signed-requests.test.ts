@@ -74,7 +74,7 @@ describe.each(Object.entries(engines))('%s', (_name, found) => {
   test('the same forgery succeeds in version 1', () => {
     expect(rewrite({}, item => item)).toEqual(['Eve']);
   });
-  test('[PBFT16] a member that catches up by a snapshot accuses nobody', () => {
+  test('[PBFT16] a member that catches up by a snapshot accuses nobody', { tags: 'rest' }, () => {
     const group = found({});
     group.cut.add(4);
     for (let n = 0; n < 50; n++) {

@@ -121,28 +121,32 @@ test('[COMMIT5] finish is repeated until the application has carried it out', ()
   expect(story.of('finish').filter(({ by }) => by === 3)).toHaveLength(1);
 });
 
-test('[COMMIT6] malformed messages and outsiders are refused, and bad arguments name their cause', () => {
-  const story = new Story().transfer().wait(15);
-  const member = story.at(2).process?.commit as AtomicCommit;
-  const order: CommitMessage = { type: 'decision', id: '1.1', outcome: 'commit', timestampMs: undefined };
-  expect(member.receive(9, encodeCommitMessage(order))).toMatchObject([{ type: 'refused', from: 9 }]);
-  const header = fc.nat(9).map(type => [1, type, 1, 1]);
-  fc.assert(
-    fc.property(header, fc.array(fc.nat(4), { maxLength: 7 }), (head, rest) => {
-      const bytes = Uint8Array.of(...head, ...rest);
-      const decoded = decodeCommitMessage(bytes);
-      if (decoded.ok) expect(encodeCommitMessage(decoded.value)).toEqual(bytes);
-      expect(member.receive(9, bytes)).toMatchObject([{ type: 'refused' }]);
-    }),
-    { numRuns: 2000 },
-  );
-  const config = { id: 1, timeoutMs: 1, clock: { monotonicMs: () => 0 } };
-  expect(() => new AtomicCommit({ ...config, timeoutMs: NaN })).toThrow('timeoutMs must be above 0');
-  expect(() => new AtomicCommit({ ...config, commitWait: true })).toThrow('needs an IntervalClock');
-  expect(() => member.begin(new Map())).toThrow('1 to 64 participants');
-  expect(() => member.begin(new Map([[2, Uint8Array.of()]]))).toThrow('its own transaction');
-  expect(() => member.persisted(99)).toThrow('token 99');
-});
+test(
+  '[COMMIT6] malformed messages and outsiders are refused, and bad arguments name their cause',
+  { tags: 'rest' },
+  () => {
+    const story = new Story().transfer().wait(15);
+    const member = story.at(2).process?.commit as AtomicCommit;
+    const order: CommitMessage = { type: 'decision', id: '1.1', outcome: 'commit', timestampMs: undefined };
+    expect(member.receive(9, encodeCommitMessage(order))).toMatchObject([{ type: 'refused', from: 9 }]);
+    const header = fc.nat(9).map(type => [1, type, 1, 1]);
+    fc.assert(
+      fc.property(header, fc.array(fc.nat(4), { maxLength: 7 }), (head, rest) => {
+        const bytes = Uint8Array.of(...head, ...rest);
+        const decoded = decodeCommitMessage(bytes);
+        if (decoded.ok) expect(encodeCommitMessage(decoded.value)).toEqual(bytes);
+        expect(member.receive(9, bytes)).toMatchObject([{ type: 'refused' }]);
+      }),
+      { numRuns: 2000 },
+    );
+    const config = { id: 1, timeoutMs: 1, clock: { monotonicMs: () => 0 } };
+    expect(() => new AtomicCommit({ ...config, timeoutMs: NaN })).toThrow('timeoutMs must be above 0');
+    expect(() => new AtomicCommit({ ...config, commitWait: true })).toThrow('needs an IntervalClock');
+    expect(() => member.begin(new Map())).toThrow('1 to 64 participants');
+    expect(() => member.begin(new Map([[2, Uint8Array.of()]]))).toThrow('its own transaction');
+    expect(() => member.persisted(99)).toThrow('token 99');
+  },
+);
 
 test.each([
   { crashes: ['1 precommit 2'], balances: untouched },

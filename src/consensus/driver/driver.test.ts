@@ -316,21 +316,25 @@ test('[DRIVE14] what came, was refused, written, applied and answered is counted
   expect(told.refused).toEqual({ 'acknowledges-unknown': 1 });
 });
 
-test('[DRIVE15] the log is compacted behind a snapshot, and half as many entries stay as make one', () => {
-  const drivers = new Drivers([1, 2, 3], { snapshotEveryEntries: 20 });
-  const leader = drivers.elect();
-  for (let n = 0; n < 100; n++) {
-    ask(drivers, leader, key(n % 3));
-    drivers.deliver();
-  }
-  drivers.pass(500);
-  for (const id of [1, 2, 3]) {
-    const { snapshot, compacted } = drivers.stored(id);
-    expect(drivers.get(id).metrics().snapshotsTaken).toBeGreaterThanOrEqual(4);
-    expect(compacted.index).toBe((snapshot?.index ?? 0) - 10);
-    expect(drivers.get(id).status().lastIndex - (snapshot?.index ?? 0)).toBeLessThan(20);
-  }
-});
+test(
+  '[DRIVE15] the log is compacted behind a snapshot, and half as many entries stay as make one',
+  { tags: 'rest' },
+  () => {
+    const drivers = new Drivers([1, 2, 3], { snapshotEveryEntries: 20 });
+    const leader = drivers.elect();
+    for (let n = 0; n < 100; n++) {
+      ask(drivers, leader, key(n % 3));
+      drivers.deliver();
+    }
+    drivers.pass(500);
+    for (const id of [1, 2, 3]) {
+      const { snapshot, compacted } = drivers.stored(id);
+      expect(drivers.get(id).metrics().snapshotsTaken).toBeGreaterThanOrEqual(4);
+      expect(compacted.index).toBe((snapshot?.index ?? 0) - 10);
+      expect(drivers.get(id).status().lastIndex - (snapshot?.index ?? 0)).toBeLessThan(20);
+    }
+  },
+);
 
 test('[DRIVE13] whatever bytes arrive, nothing throws, and pieces are the same after encoding and decoding', () => {
   const drivers = new Drivers([1, 2, 3]);

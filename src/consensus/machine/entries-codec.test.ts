@@ -58,7 +58,7 @@ test.each(golden.map(([made, hex]) => [made.type === 'request' ? made.command.ty
   },
 );
 
-test('[MACH40] an entry is the same after encoding and decoding', () => {
+test('[MACH40] an entry is the same after encoding and decoding', { tags: 'rest' }, () => {
   fc.assert(
     fc.property(entry, made => {
       expect(decodeEntry(encodeEntry(made))).toEqual({ ok: true, value: made });
@@ -84,7 +84,7 @@ test('[MACH41] what cannot be is not decoded', () => {
 /** 10^5 inputs that are almost right, since mistakes hide there. */
 test(
   '[MACH42] whatever bytes come as an entry or as a snapshot, decoding does not throw',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const random = new SeededRandom('machine bytes');
     const entries = fc.sample(entry, 200).map(encodeEntry);

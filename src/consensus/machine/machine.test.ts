@@ -61,7 +61,7 @@ const everything = { from: '' };
 
 test(
   '[MACH1] whatever is asked, the answers are those of the obvious machine, and so is what can be read',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const seen = new Set<string>();
     fc.assert(

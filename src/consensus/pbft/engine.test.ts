@@ -56,21 +56,25 @@ function prePrepare(by: number, view: number, sequence: number, data: Uint8Array
   return { type: 'pre-prepare', view, sequence, value, signature };
 }
 
-test('[PBFT1] [PBFT12] a decision takes three message delays after the request, and 3 + 9 + 12 messages', () => {
-  const group = new Group();
-  group.ask(2, 'quick');
-  const phases = [];
-  for (let delays = 0; delays <= 3; delays++) {
-    expect(group.have('quick')).toEqual([]);
-    const types = group.sent.map(typeOf);
-    phases.push(`${types.length} ${[...new Set(types)].join()}`);
-    group.step();
-  }
-  expect(phases).toEqual(['3 pending', '3 pre-prepare', '9 prepare', '12 commit']);
-  expect(group.have('quick')).toEqual(four);
-  group.pass(30_000);
-  expect(group.views()).toEqual([0, 0, 0]);
-});
+test(
+  '[PBFT1] [PBFT12] a decision takes three message delays after the request, and 3 + 9 + 12 messages',
+  { tags: 'rest' },
+  () => {
+    const group = new Group();
+    group.ask(2, 'quick');
+    const phases = [];
+    for (let delays = 0; delays <= 3; delays++) {
+      expect(group.have('quick')).toEqual([]);
+      const types = group.sent.map(typeOf);
+      phases.push(`${types.length} ${[...new Set(types)].join()}`);
+      group.step();
+    }
+    expect(phases).toEqual(['3 pending', '3 pre-prepare', '9 prepare', '12 commit']);
+    expect(group.have('quick')).toEqual(four);
+    group.pass(30_000);
+    expect(group.views()).toEqual([0, 0, 0]);
+  },
+);
 
 test('[PBFT2] a backup accepts one batch for a sequence number, also across a restart, and only from the primary', () => {
   const group = new Group();
@@ -122,36 +126,48 @@ test.each([
   expect(group.have('key').length).toBe(decides ? size - away : 0);
 });
 
-test('[PBFT5] [PBFT6] ordering stops at the high watermark until a checkpoint is stable', () => {
-  const group = new Group({ snapshotEveryEntries: 8 });
-  const { high } = group.get(1).watermarks;
-  group.say(1, [2], prePrepare(1, 0, high + 1, utf8('far')));
-  group.step();
-  expect(group.sent).toEqual([]);
-  for (let n = 0; n < 30; n++) {
-    group.ask(1, `key ${n}`);
-    group.deliver(sent => typeOf(sent) === 'checkpoint');
-  }
-  expect(group.get(1).height).toBe(high + 1);
-  group.pass(500);
-  expect(group.have('key 29')).toEqual(four);
-  const { low } = group.get(2).watermarks;
-  expect(low).toBeGreaterThanOrEqual(high);
-  expect([...group.diskOf(2).slots.keys()].filter(sequence => sequence <= low)).toEqual([]);
-});
+test(
+  '[PBFT5] [PBFT6] ordering stops at the high watermark until a checkpoint is stable',
+  { tags: 'rest' },
+  () => {
+    const group = new Group({ snapshotEveryEntries: 8 });
+    const { high } = group.get(1).watermarks;
+    group.say(1, [2], prePrepare(1, 0, high + 1, utf8('far')));
+    group.step();
+    expect(group.sent).toEqual([]);
+    for (let n = 0; n < 30; n++) {
+      group.ask(1, `key ${n}`);
+      group.deliver(sent => typeOf(sent) === 'checkpoint');
+    }
+    expect(group.get(1).height).toBe(high + 1);
+    group.pass(500);
+    expect(group.have('key 29')).toEqual(four);
+    const { low } = group.get(2).watermarks;
+    expect(low).toBeGreaterThanOrEqual(high);
+    expect([...group.diskOf(2).slots.keys()].filter(sequence => sequence <= low)).toEqual([]);
+  },
+);
 
-test('[PBFT7] backups replace a silent primary, and a second one after twice as long', () => {
-  const group = new Group({}, [1, 2, 3, 4, 5, 6, 7]);
-  group.cut.add(1).add(2);
-  group.ask(5, 'key');
-  group.pass(3000);
-  expect([group.get(5).view, group.get(5).isChangingView, group.get(5).timeoutTicks]).toEqual([1, true, 20]);
-  group.pass(1000);
-  expect([group.get(5).primary, group.have('key')]).toEqual([3, [3, 4, 5, 6, 7]]);
-  group.cut.clear();
-  group.pass(3000);
-  expect([group.views([1, 2]), group.have('key').length]).toEqual([[2, 2], 7]);
-});
+test(
+  '[PBFT7] backups replace a silent primary, and a second one after twice as long',
+  { tags: 'rest' },
+  () => {
+    const group = new Group({}, [1, 2, 3, 4, 5, 6, 7]);
+    group.cut.add(1).add(2);
+    group.ask(5, 'key');
+    group.pass(3000);
+    expect([group.get(5).view, group.get(5).isChangingView, group.get(5).timeoutTicks]).toEqual([
+      1,
+      true,
+      20,
+    ]);
+    group.pass(1000);
+    expect([group.get(5).primary, group.have('key')]).toEqual([3, [3, 4, 5, 6, 7]]);
+    group.cut.clear();
+    group.pass(3000);
+    expect([group.views([1, 2]), group.have('key').length]).toEqual([[2, 2], 7]);
+  },
+);
 
 test('[PBFT7] a primary that serves everybody but one is replaced', () => {
   const group = new Group();
@@ -267,22 +283,26 @@ test('[PBFT13] a backup does not prepare more time than it has measured', () => 
   expect(group.sent).toEqual([]);
 });
 
-test('[PBFT14] messages have one encoding, and damaged ones throw nothing and decide nothing', () => {
-  const group = new Group({ snapshotEveryEntries: 4 });
-  const samples = new Map<string, Uint8Array>();
-  group.cut.add(1);
-  for (let n = 0; n < 8; n++) group.ask(2, `key ${n}`);
-  group.pass(3000, sent => samples.set(typeOf(sent), sent.bytes).size === 0);
-  expect([...samples.keys()]).toEqual(expect.arrayContaining(['new-view', 'checkpoint', 'commit']));
-  const { height } = group.get(3);
-  fc.assert(
-    fc.property(fc.constantFrom(...samples.values()), fc.nat(), fc.nat(255), (good, at, byte) => {
-      const bytes = good.with(2 + (at % (good.length - 2)), byte);
-      const decoded = decodePbftMessage(bytes.subarray(2));
-      if (decoded.ok) expect(toHex(encodePbftMessage(decoded.value))).toBe(toHex(bytes.subarray(2)));
-      group.do(3, group.get(3).receive(2, bytes));
-    }),
-    { numRuns: 1000 },
-  );
-  expect(group.get(3).height).toBe(height);
-});
+test(
+  '[PBFT14] messages have one encoding, and damaged ones throw nothing and decide nothing',
+  { tags: 'rest' },
+  () => {
+    const group = new Group({ snapshotEveryEntries: 4 });
+    const samples = new Map<string, Uint8Array>();
+    group.cut.add(1);
+    for (let n = 0; n < 8; n++) group.ask(2, `key ${n}`);
+    group.pass(3000, sent => samples.set(typeOf(sent), sent.bytes).size === 0);
+    expect([...samples.keys()]).toEqual(expect.arrayContaining(['new-view', 'checkpoint', 'commit']));
+    const { height } = group.get(3);
+    fc.assert(
+      fc.property(fc.constantFrom(...samples.values()), fc.nat(), fc.nat(255), (good, at, byte) => {
+        const bytes = good.with(2 + (at % (good.length - 2)), byte);
+        const decoded = decodePbftMessage(bytes.subarray(2));
+        if (decoded.ok) expect(toHex(encodePbftMessage(decoded.value))).toBe(toHex(bytes.subarray(2)));
+        group.do(3, group.get(3).receive(2, bytes));
+      }),
+      { numRuns: 1000 },
+    );
+    expect(group.get(3).height).toBe(height);
+  },
+);

@@ -136,7 +136,7 @@ test('[TEND6] a proposal from whose turn it is not is refused', () => {
   expect(members.messages()).toEqual([]);
 });
 
-test('[TEND8] more than fits into one message gets through', () => {
+test('[TEND8] more than fits into one message gets through', { tags: 'rest' }, () => {
   const members = settled();
   const value = new Uint8Array(60_000);
   const asked = Array.from({ length: 30 }, (_, n) => {
@@ -200,23 +200,27 @@ test('[TEND10] a decision is believed by its signatures alone, no matter who sen
   expect(members.get(4).height).toBe(height + 1);
 });
 
-test('[TEND11] a member that joins believes a snapshot that more than a third vouch for, and no liar', () => {
-  const members = new Members(four, { joining: [5], snapshotEveryEntries: 10 });
-  for (let n = 0; n < 40; n++) {
-    members.ask(1, `key ${n}`);
-    members.pass(100, ({ to, from }) => to === 5 || from === 5);
-  }
-  members.sent = [];
-  for (const from of [3, 5])
-    members.say(from, [5], { type: 'vouch', height: 9, hash: toHex(hash(utf8('lie'))) });
-  members.step();
-  expect(members.messages().filter(({ message }) => message.type === 'fetch')).toEqual([]);
-  members.pass(3000);
-  expect(members.get(5).machine.get('key 7')?.revision).toBe(8);
-  expect(members.get(5).height).toBe(members.get(1).height);
-});
+test(
+  '[TEND11] a member that joins believes a snapshot that more than a third vouch for, and no liar',
+  { tags: 'rest' },
+  () => {
+    const members = new Members(four, { joining: [5], snapshotEveryEntries: 10 });
+    for (let n = 0; n < 40; n++) {
+      members.ask(1, `key ${n}`);
+      members.pass(100, ({ to, from }) => to === 5 || from === 5);
+    }
+    members.sent = [];
+    for (const from of [3, 5])
+      members.say(from, [5], { type: 'vouch', height: 9, hash: toHex(hash(utf8('lie'))) });
+    members.step();
+    expect(members.messages().filter(({ message }) => message.type === 'fetch')).toEqual([]);
+    members.pass(3000);
+    expect(members.get(5).machine.get('key 7')?.revision).toBe(8);
+    expect(members.get(5).height).toBe(members.get(1).height);
+  },
+);
 
-test('[TEND12] a lease ends after its time, and not when a liar says so', () => {
+test('[TEND12] a lease ends after its time, and not when a liar says so', { tags: 'rest' }, () => {
   const members = settled();
   const { effects } = members.get(1).request({ type: 'grant', ttlMs: 2000 });
   members.do(1, effects);

@@ -228,29 +228,33 @@ test('[VOTE8] a group says how it is protected', () => {
   expect(of([1, 2, 3, 4, 5])).toEqual({ type: 'protected', spare: 2 });
 });
 
-test('[VOTE1][VOTE3][VOTE5] whatever comes and goes: one votes or three, one a device, and while two of three are there it goes on', () => {
-  const step = fc.record({
-    up: fc.uniqueArray(fc.integer({ min: 1, max: 9 }), { maxLength: 8 }),
-    hidden: fc.uniqueArray(fc.integer({ min: 2, max: 9 }), { maxLength: 4 }),
-    ms: fc.integer({ min: 1, max: 30 }).map(n => 100 * n),
-  });
-  fc.assert(
-    fc.property(fc.array(step, { maxLength: 25 }), steps => {
-      const group = new Group([1]);
-      for (const { up, hidden, ms } of [{ up: [1, 2, 4], hidden: [], ms: 3000 }, ...steps]) {
-        const candidates = up.map(id =>
-          tab(id, { device: `d${id >> 1}`, isVisible: !hidden.includes(id), ...hours(id) }),
-        );
-        const before = group.voters;
-        group.pass(ms, candidates);
-        const { voters } = group;
-        expect([1, 3]).toContain(voters.length);
-        expect(new Set(voters.map(id => id >> 1)).size).toBe(voters.length);
-        const isUp = (id: MemberId) => up.includes(id);
-        if (2 * before.filter(isUp).length > before.length && ms > 1000)
-          expect(voters.every(isUp)).toBe(true);
-      }
-    }),
-    { numRuns: 60 },
-  );
-});
+test(
+  '[VOTE1][VOTE3][VOTE5] whatever comes and goes: one votes or three, one a device, and while two of three are there it goes on',
+  { tags: 'rest' },
+  () => {
+    const step = fc.record({
+      up: fc.uniqueArray(fc.integer({ min: 1, max: 9 }), { maxLength: 8 }),
+      hidden: fc.uniqueArray(fc.integer({ min: 2, max: 9 }), { maxLength: 4 }),
+      ms: fc.integer({ min: 1, max: 30 }).map(n => 100 * n),
+    });
+    fc.assert(
+      fc.property(fc.array(step, { maxLength: 25 }), steps => {
+        const group = new Group([1]);
+        for (const { up, hidden, ms } of [{ up: [1, 2, 4], hidden: [], ms: 3000 }, ...steps]) {
+          const candidates = up.map(id =>
+            tab(id, { device: `d${id >> 1}`, isVisible: !hidden.includes(id), ...hours(id) }),
+          );
+          const before = group.voters;
+          group.pass(ms, candidates);
+          const { voters } = group;
+          expect([1, 3]).toContain(voters.length);
+          expect(new Set(voters.map(id => id >> 1)).size).toBe(voters.length);
+          const isUp = (id: MemberId) => up.includes(id);
+          if (2 * before.filter(isUp).length > before.length && ms > 1000)
+            expect(voters.every(isUp)).toBe(true);
+        }
+      }),
+      { numRuns: 60 },
+    );
+  },
+);

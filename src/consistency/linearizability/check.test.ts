@@ -96,7 +96,7 @@ function withoutForesight<State, Input, Output>(
 }
 
 describe.each(cases)('$model.name, beside every order there is', ({ model, histories }) => {
-  test('the verdict is that of the definition, and a linearization shows it', () => {
+  test('the verdict is that of the definition, and a linearization shows it', { tags: 'rest' }, () => {
     const met = { linearizable: 0, 'not-linearizable': 0, unknown: 0 };
     fc.assert(
       fc.property(histories({ ties: true }), history => {
@@ -139,7 +139,7 @@ describe.each(cases)('$model.name, beside every order there is', ({ model, histo
     );
   });
 
-  test('the shortcuts of the search change no verdict, only the steps', () => {
+  test('the shortcuts of the search change no verdict, only the steps', { tags: 'rest' }, () => {
     let inputs = 0;
     const plain: typeof model = {
       ...withoutForesight(model),
@@ -233,7 +233,7 @@ test('states that would fill the memory end the search like too many steps', { t
   expect(verdict.steps).toBeLessThan(10_000);
 });
 
-test('a long history with little overlap takes a few steps an operation', () => {
+test('a long history with little overlap takes a few steps an operation', { tags: 'rest' }, () => {
   const history = Array.from({ length: 20_000 }, (_, i) =>
     i % 2 === 0 ? write(i % 5, i, 2 * i, 2 * i + 5) : read(i % 5, i - 1, 2 * i, 2 * i + 1),
   );
@@ -295,11 +295,15 @@ function appends(seed: string, { stale }: { stale: boolean }): History<AppendInp
   }));
 }
 
-test('three thousand appends and reads by fifty at a time are judged, right or with one stale read', () => {
-  for (const seed of ['a', 'b', 'c']) {
-    expect(check(appendModel, appends(seed, { stale: false })).type).toBe('linearizable');
-    const stale = appends(seed, { stale: true });
-    const isRead = stale[2500]!.input.type === 'get' && stale[2500]!.output?.type === 'value';
-    expect(check(appendModel, stale).type).toBe(isRead ? 'not-linearizable' : 'linearizable');
-  }
-});
+test(
+  'three thousand appends and reads by fifty at a time are judged, right or with one stale read',
+  { tags: 'rest' },
+  () => {
+    for (const seed of ['a', 'b', 'c']) {
+      expect(check(appendModel, appends(seed, { stale: false })).type).toBe('linearizable');
+      const stale = appends(seed, { stale: true });
+      const isRead = stale[2500]!.input.type === 'get' && stale[2500]!.output?.type === 'value';
+      expect(check(appendModel, stale).type).toBe(isRead ? 'not-linearizable' : 'linearizable');
+    }
+  },
+);

@@ -30,7 +30,7 @@ test('what lies before the front is not looked at: it is placed', () => {
   expect(memo.add(0, 32, 1)).toBe(false);
 });
 
-test('it has as many different ones as a set of texts has, however far it grows', () => {
+test('it has as many different ones as a set of texts has, however far it grows', { tags: 'rest' }, () => {
   const { bits, memo } = memoOf();
   const random = new SeededRandom('memo');
   const seen = new Set<string>();

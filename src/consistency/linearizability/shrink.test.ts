@@ -76,7 +76,7 @@ describe('a failing history shrinks', () => {
     expect(shrink(registerModel, history, failureOf(registerModel, history)).indexes).toEqual([9]);
   });
 
-  test('the same way each time, and no further than its budget goes', () => {
+  test('the same way each time, and no further than its budget goes', { tags: 'rest' }, () => {
     const history = staleRead('b', 60);
     const verdict = failureOf(registerModel, history);
     expect(shrink(registerModel, history, verdict)).toEqual(shrink(registerModel, history, verdict));
@@ -87,7 +87,7 @@ describe('a failing history shrinks', () => {
 });
 
 describe.each(cases)('of a $model.name', ({ model, histories }) => {
-  test('a part is left that fails, on the same object, with no operation too many', () => {
+  test('a part is left that fails, on the same object, with no operation too many', { tags: 'rest' }, () => {
     fc.assert(
       fc.property(histories({ ties: true }), history => {
         const verdict = check(model, history);

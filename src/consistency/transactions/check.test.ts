@@ -109,7 +109,7 @@ function hasSerialOrder(left: readonly RecordedTransaction[], isStrict: boolean,
   });
 }
 
-test('for up to seven transactions the graph agrees with trying all orders', { tags: 'rest' }, () => {
+test('for up to seven transactions the graph agrees with trying all orders', { tags: 'slow' }, () => {
   const outcomes = new Set<string>();
   for (let seed = 0; seed < 2000; seed++) {
     const drawn = randomHistory(seed);
@@ -133,7 +133,7 @@ describe('the axioms', () => {
     ...consistencyLevels.slice(7).map(level => ['causal', level] as const),
   ];
 
-  test('a level implies those below it, and each step down admits more', { tags: 'rest' }, () => {
+  test('a level implies those below it, and each step down admits more', { tags: 'slow' }, () => {
     const separated = new Set<string>();
     for (let seed = 0; seed < 1500; seed++) {
       const random = new SeededRandom(`axioms ${seed}`);

@@ -28,7 +28,7 @@ describe.each(subjects)('$solution under $workload', subject => {
 
 test(
   'a Raft that overwrites committed writes fails in three of four seeds that lose one',
-  { tags: 'rest', timeout: 900_000 },
+  { tags: 'slow', timeout: 900_000 },
   async () => {
     const raft = subjects[0]!;
     const kinds = [];

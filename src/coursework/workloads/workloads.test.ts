@@ -29,7 +29,7 @@ test.each([
     store,
   ],
   ['txn-rw-register --node-count 2 --consistency-models read-committed', store],
-])('a correct node passes %s', async (workload, code) => {
+])('a correct node passes %s', { tags: 'rest' }, async (workload, code) => {
   expect((await run(nodeOf(code), `${small} -w ${workload}`)).text).toMatch(/^PASSED/);
 });
 

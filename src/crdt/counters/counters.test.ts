@@ -151,7 +151,7 @@ describe('bytes', () => {
 
   test(
     '[CNT8] a hundred thousand damaged inputs throw nothing, and what is refused changes nothing',
-    { tags: 'rest' },
+    { tags: 'slow' },
     () => {
       const own = [1, 2, 127, 128, most - 2000, 9, 1].map((amount, at) => up(100 + at, amount, alice));
       const both = own.map((op, at): PNCounterOp => (at % 2 === 0 ? op : { ...op, type: 'decrement' }));

@@ -46,29 +46,33 @@ function obviousOrder(all: readonly Dated[]): readonly DocumentBatch[] {
   }
 }
 
-test('[DOC9] whatever times say, the order is that of the least whose causes have come', () => {
-  let lied = 0;
-  for (let world = 0; world < 400; world++) {
-    const random = new SeededRandom('causal order').split(String(world));
-    const logs = 1 + random.below(6);
-    const lengths = Array.from({ length: logs }, () => 1 + random.below(8));
-    const all = lengths.flatMap((length, log) =>
-      Array.from({ length }, (_, first) => {
-        const after = lengths.flatMap((end, other): [number, number][] =>
-          other !== log && random.below(4) === 0 ? [[other, random.below(end + random.below(2))]] : [],
-        );
-        return dated(log, first, after, random.below(20));
-      }),
-    );
-    const expected = obviousOrder(all);
-    if (expected.length < all.length) lied++;
-    expect(inCausalOrder(all).slice(0, expected.length)).toEqual(expected);
-    expect(new Set(inCausalOrder(all))).toEqual(new Set(all.map(({ batch }) => batch)));
-  }
-  // Some worlds had rings of causes, and some had none.
-  expect(lied).toBeGreaterThan(20);
-  expect(lied).toBeLessThan(380);
-});
+test(
+  '[DOC9] whatever times say, the order is that of the least whose causes have come',
+  { tags: 'rest' },
+  () => {
+    let lied = 0;
+    for (let world = 0; world < 400; world++) {
+      const random = new SeededRandom('causal order').split(String(world));
+      const logs = 1 + random.below(6);
+      const lengths = Array.from({ length: logs }, () => 1 + random.below(8));
+      const all = lengths.flatMap((length, log) =>
+        Array.from({ length }, (_, first) => {
+          const after = lengths.flatMap((end, other): [number, number][] =>
+            other !== log && random.below(4) === 0 ? [[other, random.below(end + random.below(2))]] : [],
+          );
+          return dated(log, first, after, random.below(20));
+        }),
+      );
+      const expected = obviousOrder(all);
+      if (expected.length < all.length) lied++;
+      expect(inCausalOrder(all).slice(0, expected.length)).toEqual(expected);
+      expect(new Set(inCausalOrder(all))).toEqual(new Set(all.map(({ batch }) => batch)));
+    }
+    // Some worlds had rings of causes, and some had none.
+    expect(lied).toBeGreaterThan(20);
+    expect(lied).toBeLessThan(380);
+  },
+);
 
 /**
  * Each log waits for the one with the next name. All times are equal, so sorting puts nearly every

@@ -155,7 +155,7 @@ function decodeUnread(batch: DocumentBatch): DocumentBatch {
 }
 
 describe('bytes', () => {
-  test('[DOC11] a document with and without its history is the same after loading', () => {
+  test('[DOC11] a document with and without its history is the same after loading', { tags: 'rest' }, () => {
     const document = busy();
     // All existing kinds.
     const codes = new Set<number>();
@@ -283,7 +283,7 @@ describe('bytes', () => {
 
   test(
     '[DOC12] thousands of damaged inputs throw nothing, and what is refused changes nothing',
-    { tags: 'rest' },
+    { tags: 'slow' },
     () => {
       const document = busy();
       const outcomes = { refused: 0, refusedByDocument: 0, taken: 0 };

@@ -74,7 +74,7 @@ function outcomeOf(plan: readonly (readonly [number, Step])[], { skipsFailing }:
 
 test(
   '[DOC15] transactions that throw leave the same batches, events and bytes as if they had never run',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(3), step), { minLength: 30, maxLength: 60 }), plan => {

@@ -110,7 +110,7 @@ describe('list operations as bytes', () => {
 
   test(
     '[LIST10] ten thousand damaged lists of operations throw nothing, and what is refused changes nothing',
-    { tags: 'rest' },
+    { tags: 'slow' },
     () => {
       const { base, ops } = example();
       const good = encodeListOps(ops, alice, 100);

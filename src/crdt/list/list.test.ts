@@ -20,7 +20,7 @@ const listOf = (name: string, ...ops: (readonly ListOp[])[]): List => {
 describe('list', () => {
   test.each(listLaws)(
     '[LIST1] [LIST4] [LIST8] $name: replicas end alike in any causal order, with repeats, saving and loading, and as the model says',
-    { tags: 'rest' },
+    { tags: 'slow' },
     ({ property }) => {
       fc.assert(property, { numRuns: 100 });
     },
@@ -95,7 +95,7 @@ describe('list', () => {
     expect(a.apply([...start, ...ofA, ...ofB])).toEqual({ ok: true, changes: [] });
   });
 
-  test('[LIST6] one operation inserts many, and one deletes what one inserted', () => {
+  test('[LIST6] one operation inserts many, and one deletes what one inserted', { tags: 'rest' }, () => {
     const a = listOf('a');
     const values = Array.from({ length: 100_000 }, (_, i) => i);
     const inserted = a.localInsert(0, values);
@@ -186,7 +186,7 @@ describe('list', () => {
     }
   });
 
-  test('[LIST1] a world of five with hundreds of edits ends alike', { tags: 'rest' }, () => {
+  test('[LIST1] a world of five with hundreds of edits ends alike', { tags: 'slow' }, () => {
     const world = new World(listKind, 5);
     const types = ['insert', 'move', 'set', 'move', 'delete', 'insert'] as const;
     let seed = 7;

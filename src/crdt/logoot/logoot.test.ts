@@ -54,7 +54,7 @@ const kind: Kind<Logoot, LogootOp, ListChange, Edit, readonly Value[]> = {
 
 test(
   '[LOGOOT1] replicas converge in any causal order, with repeats, saving and loading',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     fc.assert(lawOf('logoot', kind, edits, { peersMax: 6, stepsMax: 45 }).property, { numRuns: 200 });
   },
@@ -166,7 +166,7 @@ test('[LOGOOT5] two runs typed at one place interleave, where List keeps them ap
 describeWithData('editing traces', 'traces', folder => {
   test.for(['automerge-paper', 'rustcode', 'seph-blog1'])(
     '[LOGOOT6] %s ends as recorded, with short positions',
-    { tags: 'rest' },
+    { tags: 'slow' },
     name => {
       const {
         startContent = '',

@@ -87,7 +87,7 @@ class Peer {
 describe('maps', () => {
   test(
     '[DOC1] [DOC2] [DOC3] [DOC4] [DOC5] a key is there while an edit of it counts, as in the obvious map, on every replica',
-    { tags: 'rest' },
+    { tags: 'slow' },
     () => {
       fc.assert(
         fc.property(fc.integer({ min: 2, max: 6 }), steps, (count, plan) => {

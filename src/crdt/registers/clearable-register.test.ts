@@ -22,7 +22,7 @@ function contextAt(name: string, at: { wallMs: number }): Context {
 }
 
 describe('a register that can be emptied', () => {
-  test('[REG15] shows what an LWW-Register shows while nothing is cleared', () => {
+  test('[REG15] shows what an LWW-Register shows while nothing is cleared', { tags: 'rest' }, () => {
     const write = fc.record({ by: fc.nat(2), wallMs: fc.nat(5), sees: fc.nat(20) });
     fc.assert(
       fc.property(fc.array(write, { maxLength: 20 }), writes => {

@@ -89,7 +89,7 @@ test('[REG13] what is not in its one form is refused', () => {
 
 test(
   '[REG13] a hundred thousand damaged inputs throw nothing, and what is refused changes nothing',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const values: readonly Value[] = ['a', 'bc', 5, -7, 0.5, null, ['x', 1], { k: 'v' }];
     const author = { replicaId: alice, first: 100 };

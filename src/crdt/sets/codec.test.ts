@@ -110,7 +110,7 @@ test('[SET11] what is not in its one form is refused', () => {
 
 test(
   '[SET11] a hundred thousand damaged inputs throw nothing, and what is refused changes nothing',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const values: readonly Value[] = [
       'a',

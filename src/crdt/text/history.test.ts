@@ -50,28 +50,32 @@ describe('a history', () => {
     expect(history.entries).toHaveLength(2);
   });
 
-  test('[TEXT16] what people do in one go is one entry, though others write at the same time', () => {
-    const texts = [new Text(alice, { next: 0 }), new Text(bob, { next: 0 })] as const;
-    const history = new TextHistory();
-    const both = (ops: readonly TextOp[]) => {
-      for (const text of texts) expect(text.apply(ops).ok).toBe(true);
-      history.append(ops);
-    };
-    for (let i = 0; i < 1000; i++) {
-      both(texts[0].localInsert(i, 'a'));
-      both(texts[1].localInsert(texts[1].length, 'b'));
-    }
-    // The second character of the first editor is not chained: it was typed before the other one's
-    // first character.
-    expect(history.entries).toHaveLength(3);
-    for (let i = 0; i < 100; i++) both(texts[0].localDelete(999 - i, 1));
-    for (let i = 0; i < 100; i++) both(texts[0].localDelete(10, 1));
-    expect(history.entries).toHaveLength(5);
-  });
+  test(
+    '[TEXT16] what people do in one go is one entry, though others write at the same time',
+    { tags: 'rest' },
+    () => {
+      const texts = [new Text(alice, { next: 0 }), new Text(bob, { next: 0 })] as const;
+      const history = new TextHistory();
+      const both = (ops: readonly TextOp[]) => {
+        for (const text of texts) expect(text.apply(ops).ok).toBe(true);
+        history.append(ops);
+      };
+      for (let i = 0; i < 1000; i++) {
+        both(texts[0].localInsert(i, 'a'));
+        both(texts[1].localInsert(texts[1].length, 'b'));
+      }
+      // The second character of the first editor is not chained: it was typed before the other one's
+      // first character.
+      expect(history.entries).toHaveLength(3);
+      for (let i = 0; i < 100; i++) both(texts[0].localDelete(999 - i, 1));
+      for (let i = 0; i < 100; i++) both(texts[0].localDelete(10, 1));
+      expect(history.entries).toHaveLength(5);
+    },
+  );
 });
 
 describe('a history as bytes', () => {
-  test('[TEXT17] comes back as it was, with its text', () => {
+  test('[TEXT17] comes back as it was, with its text', { tags: 'rest' }, () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 5 }), steps, (size, plan) => {
         const { room, histories } = roomWithHistories(size);

@@ -100,28 +100,32 @@ describe('marks and restores in a state', () => {
     expect(wrong).toEqual({ ok: false, reason: 'number too large' });
   });
 
-  test('[TEXT12] a thousand damaged inputs throw nothing, and what is read is what would be written', () => {
-    const text = example();
-    const good = encodeExtras(text.extras);
-    let read = 0;
-    fc.assert(
-      fc.property(
-        fc.array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { minLength: 1, maxLength: 2 }),
-        fc.oneof({ weight: 9, arbitrary: fc.constant(good.length) }, fc.nat(good.length)),
-        (damage, length) => {
-          const bytes = good.slice(0, length);
-          for (const [at, byte] of damage) if (at < length) bytes[at] = byte;
-          const extras = decodeExtras(bytes, text.tree);
-          if (!extras.ok) return;
-          read++;
-          expect(encodeExtras(extras.value)).toEqual(bytes);
-          extras.value.marks.spans(0, text.length);
-        },
-      ),
-      { numRuns: share(4_000) },
-    );
-    expect(read).toBeGreaterThan(atLeast(40));
-  });
+  test(
+    '[TEXT12] a thousand damaged inputs throw nothing, and what is read is what would be written',
+    { tags: 'rest' },
+    () => {
+      const text = example();
+      const good = encodeExtras(text.extras);
+      let read = 0;
+      fc.assert(
+        fc.property(
+          fc.array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { minLength: 1, maxLength: 2 }),
+          fc.oneof({ weight: 9, arbitrary: fc.constant(good.length) }, fc.nat(good.length)),
+          (damage, length) => {
+            const bytes = good.slice(0, length);
+            for (const [at, byte] of damage) if (at < length) bytes[at] = byte;
+            const extras = decodeExtras(bytes, text.tree);
+            if (!extras.ok) return;
+            read++;
+            expect(encodeExtras(extras.value)).toEqual(bytes);
+            extras.value.marks.spans(0, text.length);
+          },
+        ),
+        { numRuns: share(4_000) },
+      );
+      expect(read).toBeGreaterThan(atLeast(40));
+    },
+  );
 
   test('[TEXT12] a length from outside is checked before anything is allocated', () => {
     const { tree } = example();

@@ -42,36 +42,40 @@ function example(): Text {
 }
 
 describe('the state of a text as bytes', () => {
-  test('[TEXT13] what is loaded is the same text, sound inside, and every later operation ends the same', () => {
-    fc.assert(
-      fc.property(fc.integer({ min: 1, max: 5 }), steps, steps, (size, plan, more) => {
-        const room = play(size, plan);
-        for (const editor of room.editors) {
-          const before = editor.text;
-          editor.text = load(encodeTextState(before), 'e');
-          checkTree(editor.text.tree);
-          expect(editor.text.toString()).toBe(before.toString());
-          expect(editor.text.length).toBe(before.length);
-          for (let at = 0; at <= before.length; at++) {
-            const position = before.relativePosition(at, 1);
-            expect(editor.text.indexOf(position)).toBe(before.indexOf(position));
+  test(
+    '[TEXT13] what is loaded is the same text, sound inside, and every later operation ends the same',
+    { tags: 'rest' },
+    () => {
+      fc.assert(
+        fc.property(fc.integer({ min: 1, max: 5 }), steps, steps, (size, plan, more) => {
+          const room = play(size, plan);
+          for (const editor of room.editors) {
+            const before = editor.text;
+            editor.text = load(encodeTextState(before), 'e');
+            checkTree(editor.text.tree);
+            expect(editor.text.toString()).toBe(before.toString());
+            expect(editor.text.length).toBe(before.length);
+            for (let at = 0; at <= before.length; at++) {
+              const position = before.relativePosition(at, 1);
+              expect(editor.text.indexOf(position)).toBe(before.indexOf(position));
+            }
+            const bytes = encodeTextState(before);
+            const decoded = decodeTextState(bytes, { replicaId: editor.id, counter: editor.counter });
+            if (decoded.ok) editor.text = decoded.value;
           }
-          const bytes = encodeTextState(before);
-          const decoded = decodeTextState(bytes, { replicaId: editor.id, counter: editor.counter });
-          if (decoded.ok) editor.text = decoded.value;
-        }
-        for (const step of more) room.take(step);
-        room.settle();
-        const fresh = new Text(replicaId('d'), { next: 0 });
-        for (const batch of room.batches) expect(fresh.apply(batch.ops).ok).toBe(true);
-        for (const editor of room.editors) {
-          checkTree(editor.text.tree);
-          expect(editor.text.toString()).toBe(fresh.toString());
-        }
-      }),
-      { numRuns: share(100) },
-    );
-  });
+          for (const step of more) room.take(step);
+          room.settle();
+          const fresh = new Text(replicaId('d'), { next: 0 });
+          for (const batch of room.batches) expect(fresh.apply(batch.ops).ok).toBe(true);
+          for (const editor of room.editors) {
+            checkTree(editor.text.tree);
+            expect(editor.text.toString()).toBe(fresh.toString());
+          }
+        }),
+        { numRuns: share(100) },
+      );
+    },
+  );
 
   test('[TEXT13] an edit after loading is the operation that it would have been without', () => {
     fc.assert(

@@ -78,7 +78,7 @@ describe('placing', () => {
     expect(text.toString()).toBe('xyz');
   });
 
-  test('[TEXT3] two thousand replicas may insert at the start at once', () => {
+  test('[TEXT3] two thousand replicas may insert at the start at once', { tags: 'rest' }, () => {
     const text = textOf();
     const started = performance.now();
     for (let i = 0; i < 2000; i++) {

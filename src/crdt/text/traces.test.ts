@@ -69,7 +69,7 @@ describeWithData('editing traces', 'traces', () => {
   for (const name of ['automerge-paper', 'rustcode', 'seph-blog1']) {
     test(
       `[TEXT1] ${name} replayed here, and its operations applied elsewhere, end as recorded`,
-      { tags: 'rest' },
+      { tags: 'slow' },
       () => {
         const trace = read(name);
         const editor = new Editor('a');

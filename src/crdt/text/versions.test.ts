@@ -44,7 +44,7 @@ function takeAll(
 }
 
 describe('versions of a text', () => {
-  test('[TEXT18] what anybody once saw can be checked out by everybody', () => {
+  test('[TEXT18] what anybody once saw can be checked out by everybody', { tags: 'rest' }, () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 5 }), steps, (size, plan) => {
         const { seen, versions } = play(size, plan);
@@ -102,34 +102,38 @@ describe('versions of a text', () => {
     expect(back.ok && replay('one ten three', back.changes)).toBe('one two three');
   });
 
-  test('[TEXT19] blame names the author and the id of every character shown, at any version', () => {
-    fc.assert(
-      fc.property(fc.integer({ min: 1, max: 4 }), steps, (size, plan) => {
-        const { seen, editor, versions } = play(size, plan);
-        const now = versions.blame();
-        if (!now.ok) throw new Error(now.reason);
-        for (const { from, to, ...first } of now.runs)
-          for (let at = from; at < to; at++) {
-            const id = { ...first, counter: first.counter + at - from };
-            // An index that `indexOf` returns never splits a pair.
-            const inPair = /^[\udc00-\udfff]/.test(editor.text.slice(at, at + 1)) ? 1 : 0;
-            expect(editor.text.indexOf({ id, assoc: 1 })).toBe(at - inPair);
+  test(
+    '[TEXT19] blame names the author and the id of every character shown, at any version',
+    { tags: 'rest' },
+    () => {
+      fc.assert(
+        fc.property(fc.integer({ min: 1, max: 4 }), steps, (size, plan) => {
+          const { seen, editor, versions } = play(size, plan);
+          const now = versions.blame();
+          if (!now.ok) throw new Error(now.reason);
+          for (const { from, to, ...first } of now.runs)
+            for (let at = from; at < to; at++) {
+              const id = { ...first, counter: first.counter + at - from };
+              // An index that `indexOf` returns never splits a pair.
+              const inPair = /^[\udc00-\udfff]/.test(editor.text.slice(at, at + 1)) ? 1 : 0;
+              expect(editor.text.indexOf({ id, assoc: 1 })).toBe(at - inPair);
+            }
+          for (const { version, text } of seen) {
+            const blame = versions.blame(version);
+            if (!blame.ok) throw new Error(blame.reason);
+            let at = 0;
+            for (const run of blame.runs) {
+              expect(run.from).toBe(at);
+              expect(run.counter + run.to - run.from).toBeLessThanOrEqual(version.get(run.replicaId) ?? 0);
+              at = run.to;
+            }
+            expect(at).toBe(text.length);
           }
-        for (const { version, text } of seen) {
-          const blame = versions.blame(version);
-          if (!blame.ok) throw new Error(blame.reason);
-          let at = 0;
-          for (const run of blame.runs) {
-            expect(run.from).toBe(at);
-            expect(run.counter + run.to - run.from).toBeLessThanOrEqual(version.get(run.replicaId) ?? 0);
-            at = run.to;
-          }
-          expect(at).toBe(text.length);
-        }
-      }),
-      { numRuns: share(80) },
-    );
-  });
+        }),
+        { numRuns: share(80) },
+      );
+    },
+  );
 
   test('[TEXT20] a branch is the text of its version, and merging it is applying its operations', () => {
     fc.assert(

@@ -103,7 +103,7 @@ describe('tree operations as bytes', () => {
 
   test(
     '[TREE12] twenty thousand damaged lists of operations throw nothing, and what is refused changes nothing',
-    { tags: 'rest' },
+    { tags: 'slow' },
     () => {
       const { base, ops } = example();
       const reader = () => {
@@ -123,7 +123,7 @@ describe('tree operations as bytes', () => {
 describe('a tree as bytes', () => {
   test(
     '[TREE12] twenty thousand damaged states throw nothing; what is taken is in its one form',
-    { tags: 'rest' },
+    { tags: 'slow' },
     () => {
       const { tree } = example();
       for (const log of [true, false]) {

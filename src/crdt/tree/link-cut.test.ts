@@ -13,7 +13,7 @@ countSteps();
 
 test(
   'what is inside what is as going from parent to parent says, however nodes are moved',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     for (let world = 0; world < 200; world++) {
       const random = new SeededRandom('link-cut').split(String(world));

@@ -48,7 +48,7 @@ function make(tree: Tree, titles: string): { ids: OpId[]; ops: TreeOp[] } {
 describe('tree', () => {
   test.each(treeLaws)(
     '[TREE1] [TREE2] [TREE9] $name: replicas end alike in any causal order, with repeats, saving and loading, and as the model says',
-    { tags: 'rest' },
+    { tags: 'slow' },
     ({ property }) => {
       fc.assert(property, { numRuns: 80 });
     },
@@ -300,33 +300,39 @@ describe('tree', () => {
       }
   });
 
-  test('[TREE3] however many moves come late, they end as if they had come in order', () => {
-    const a = treeOf('a');
-    let seed = 11;
-    const next = (below: number) => (seed = (seed * 48_271) % 2_147_483_647) % below;
-    const ops: TreeOp[] = [];
-    for (let i = 0; i < 60; i++)
-      ops.push(...editTree(a, { type: 'create', node: 0, parent: next(50), index: next(9), value: i }));
-    const others = ['b', 'c', 'd', 'e'].map(name => treeOf(name, ops));
-    const logs = others.map(tree =>
-      Array.from({ length: 150 }, () =>
-        editTree(tree, {
-          type: next(9) === 0 ? 'delete' : 'move',
-          node: next(99),
-          parent: next(99),
-          index: next(9),
-          value: 0,
-        }),
-      ).flat(),
-    );
-    const orders = [logs, [...logs].reverse()].map((order, i) => treeOf(i === 0 ? '7' : '8', ops, ...order));
-    const [first, second] = orders as [Tree, Tree];
-    const atOnce = treeOf('6', ops, logs.flat());
-    expect(viewTree(second)).toEqual(viewTree(first));
-    expect(viewTree(atOnce)).toEqual(viewTree(first));
-    expect(first.log.moves.some(({ before }) => before === undefined)).toBe(true);
-    checkTree(first);
-  });
+  test(
+    '[TREE3] however many moves come late, they end as if they had come in order',
+    { tags: 'rest' },
+    () => {
+      const a = treeOf('a');
+      let seed = 11;
+      const next = (below: number) => (seed = (seed * 48_271) % 2_147_483_647) % below;
+      const ops: TreeOp[] = [];
+      for (let i = 0; i < 60; i++)
+        ops.push(...editTree(a, { type: 'create', node: 0, parent: next(50), index: next(9), value: i }));
+      const others = ['b', 'c', 'd', 'e'].map(name => treeOf(name, ops));
+      const logs = others.map(tree =>
+        Array.from({ length: 150 }, () =>
+          editTree(tree, {
+            type: next(9) === 0 ? 'delete' : 'move',
+            node: next(99),
+            parent: next(99),
+            index: next(9),
+            value: 0,
+          }),
+        ).flat(),
+      );
+      const orders = [logs, [...logs].reverse()].map((order, i) =>
+        treeOf(i === 0 ? '7' : '8', ops, ...order),
+      );
+      const [first, second] = orders as [Tree, Tree];
+      const atOnce = treeOf('6', ops, logs.flat());
+      expect(viewTree(second)).toEqual(viewTree(first));
+      expect(viewTree(atOnce)).toEqual(viewTree(first));
+      expect(first.log.moves.some(({ before }) => before === undefined)).toBe(true);
+      checkTree(first);
+    },
+  );
 
   test(
     '[TREE5] a thousand siblings keep their order, no matter who adds, moves and deletes',

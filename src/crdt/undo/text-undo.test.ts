@@ -274,22 +274,26 @@ describe('what is undone', () => {
     }
   });
 
-  test('[UNDO5] a surrogate pair comes back whole, and a paste larger than a batch in several inserts', () => {
-    const { alice, bob, undo, send } = pair('a😀b');
-    send(bob, undo.localDelete(2, 1, 0));
-    expect(bob.toString()).toBe('ab');
-    send(bob, undo.undo()?.ops);
-    expect(bob.toString()).toBe('a😀b');
-    const large = `x${'😀'.repeat(70_000)}`;
-    send(bob, undo.localInsert(1, large, 5000));
-    undo.closeGroup();
-    send(bob, undo.localDelete(0, alice.length, 5000));
-    const undone = undo.undo();
-    expect(undone?.ops.filter(op => op.type === 'insert').length).toBeGreaterThan(2);
-    send(bob, undone?.ops);
-    expect(bob.toString()).toBe(`a${large}😀b`);
-    expect(alice.toString()).toBe(bob.toString());
-  });
+  test(
+    '[UNDO5] a surrogate pair comes back whole, and a paste larger than a batch in several inserts',
+    { tags: 'rest' },
+    () => {
+      const { alice, bob, undo, send } = pair('a😀b');
+      send(bob, undo.localDelete(2, 1, 0));
+      expect(bob.toString()).toBe('ab');
+      send(bob, undo.undo()?.ops);
+      expect(bob.toString()).toBe('a😀b');
+      const large = `x${'😀'.repeat(70_000)}`;
+      send(bob, undo.localInsert(1, large, 5000));
+      undo.closeGroup();
+      send(bob, undo.localDelete(0, alice.length, 5000));
+      const undone = undo.undo();
+      expect(undone?.ops.filter(op => op.type === 'insert').length).toBeGreaterThan(2);
+      send(bob, undone?.ops);
+      expect(bob.toString()).toBe(`a${large}😀b`);
+      expect(alice.toString()).toBe(bob.toString());
+    },
+  );
 });
 
 describe('groups', () => {

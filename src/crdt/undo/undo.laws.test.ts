@@ -154,7 +154,7 @@ describe('undo in a text of distinct letters', () => {
     expect(view).toBe(text.toString());
   }
 
-  test('[UNDO2] each undo and redo gives a text that was there before', () => {
+  test('[UNDO2] each undo and redo gives a text that was there before', { tags: 'rest' }, () => {
     fc.assert(
       fc.property(keys, plan => {
         const { text, undo, states } = typed(plan);

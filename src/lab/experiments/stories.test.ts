@@ -119,7 +119,7 @@ test(
   },
 );
 
-test('every device that has applied a booking shows its owner', { tags: 'rest' }, () => {
+test('every device that has applied a booking shows its owner', { tags: 'slow' }, () => {
   for (const id of ['ten-o-clock', 'short-log']) {
     const timeline = new Timeline(playStory(id));
     const [place] = timeline.recording.experiment.places;
@@ -130,7 +130,7 @@ test('every device that has applied a booking shows its owner', { tags: 'rest' }
   }
 });
 
-test('a pre-vote is shown as one, in the old term', () => {
+test('a pre-vote is shown as one, in the old term', { tags: 'rest' }, () => {
   const timeline = new Timeline(playStory('leader-goes-home'));
   expect(timeline.knowledge(2, 6230)).toMatchObject({ role: 'pre-candidate', term: 1 });
   expect(timeline.knowledge(2, 6310)).toMatchObject({ role: 'candidate', term: 2 });

@@ -34,21 +34,25 @@ async function open(ms: number) {
   return clocks;
 }
 
-test('what stands before something that its author had read is told as too early, and each clock has a sentence', async () => {
-  const clocks = await open(8000);
-  const orders = Array.from(clocks.renderRoot.querySelectorAll('dd'), dd =>
-    dd.textContent.replace(/\s+/g, ' ').trim(),
-  );
-  expect(orders).toEqual([
-    'Bo, too early 7.0→Ana 65.0',
-    'Ana 1→Bo 2',
-    'Ana 65.0→Bo 65.0 + 1',
-    'Ana 1·0·0·0·0→Bo 1·1·0·0·0',
-  ]);
-  expect(await accessibilityFaults()).toEqual([]);
-  await userEvent.click(page.getByRole('button', { name: 'Lamport' }));
-  await expect.element(page.getByText('Who has read a 4 writes a 5.')).toBeVisible();
-});
+test(
+  'what stands before something that its author had read is told as too early, and each clock has a sentence',
+  { tags: 'rest' },
+  async () => {
+    const clocks = await open(8000);
+    const orders = Array.from(clocks.renderRoot.querySelectorAll('dd'), dd =>
+      dd.textContent.replace(/\s+/g, ' ').trim(),
+    );
+    expect(orders).toEqual([
+      'Bo, too early 7.0→Ana 65.0',
+      'Ana 1→Bo 2',
+      'Ana 65.0→Bo 65.0 + 1',
+      'Ana 1·0·0·0·0→Bo 1·1·0·0·0',
+    ]);
+    expect(await accessibilityFaults()).toEqual([]);
+    await userEvent.click(page.getByRole('button', { name: 'Lamport' }));
+    await expect.element(page.getByText('Who has read a 4 writes a 5.')).toBeVisible();
+  },
+);
 
 test('of a single writing there is no order', async () => {
   expect((await open(6000)).renderRoot.textContent.trim()).toBe('');

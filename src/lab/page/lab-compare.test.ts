@@ -50,7 +50,7 @@ test.each([
   expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(width);
 });
 
-test('by keys alone one opens the table, and the moment of a figure', { tags: 'rest' }, async () => {
+test('by keys alone one opens the table, and the moment of a figure', { tags: 'slow' }, async () => {
   const compare = await open();
   const opened = new Promise<HTMLElementEventMap['play-opened']['detail']>(resolve => {
     compare.addEventListener('play-opened', ({ detail }) => resolve(detail), { once: true });
@@ -67,7 +67,7 @@ test('by keys alone one opens the table, and the moment of a figure', { tags: 'r
   expect(page.getByRole('dialog').query()).toBeNull();
 });
 
-test('each engine has a row, with what its people were answered', async () => {
+test('each engine has a row, with what its people were answered', { tags: 'rest' }, async () => {
   await open();
   await userEvent.click(trigger());
   await whole();

@@ -73,7 +73,7 @@ test(
 
 test(
   'a control changes a setting of the protocol, and a device offers its requests',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     await open('gossip', 300);
     await userEvent.selectOptions(page.getByRole('combobox', { name: 'Fan-out' }), '4');

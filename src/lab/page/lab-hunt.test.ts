@@ -54,7 +54,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   });
 });
 
-test('the switch takes the bug out, and plants it again', async () => {
+test('the switch takes the bug out, and plants it again', { tags: 'rest' }, async () => {
   const { part } = await open();
   const chosen: unknown[] = [];
   part.addEventListener('rules-chosen', ({ detail }) => chosen.push(detail));
@@ -68,36 +68,40 @@ test('the switch takes the bug out, and plants it again', async () => {
   expect(chosen.at(-1)).toEqual({ ...experiment.rules, plant: bug!.name });
 });
 
-test('a hunt says how far it is, can be stopped, and shows the least schedule that it found', async () => {
-  const { part, hunts } = await open();
-  const shown: Found[] = [];
-  const moments: number[] = [];
-  part.addEventListener('schedule-found', ({ detail }) => shown.push(detail));
-  part.addEventListener('moment-dragged', ({ detail }) => moments.push(detail));
+test(
+  'a hunt says how far it is, can be stopped, and shows the least schedule that it found',
+  { tags: 'rest' },
+  async () => {
+    const { part, hunts } = await open();
+    const shown: Found[] = [];
+    const moments: number[] = [];
+    part.addEventListener('schedule-found', ({ detail }) => shown.push(detail));
+    part.addEventListener('moment-dragged', ({ detail }) => moments.push(detail));
 
-  await userEvent.click(button('Let the machine hunt'));
-  hunts[0]!.listener.went({ plays: 12, steps: undefined });
-  await expect.element(page.getByText('12 schedules played')).toBeVisible();
-  await userEvent.click(button('Stop'));
-  expect(hunts[0]!.isStopped).toBe(true);
+    await userEvent.click(button('Let the machine hunt'));
+    hunts[0]!.listener.went({ plays: 12, steps: undefined });
+    await expect.element(page.getByText('12 schedules played')).toBeVisible();
+    await userEvent.click(button('Stop'));
+    expect(hunts[0]!.isStopped).toBe(true);
 
-  await userEvent.click(button('Let the machine hunt'));
-  expect(hunts.map(({ plant, round }) => [plant, round])).toEqual([
-    [bug!.name, 0],
-    [bug!.name, 1],
-  ]);
-  hunts[1]!.listener.went({ plays: 40, steps: 9 });
-  await expect.element(page.getByText(/Found\..*9 steps/)).toBeVisible();
-  hunts[1]!.listener.found(found);
-  await expect
-    .element(page.getByRole('listitem').first())
-    .toHaveTextContent(/8\.0 s\s*Partition Ana, Bo from Cleo, Dov, Eli/);
-  expect(shown).toEqual([found]);
-  await userEvent.click(button('9.2 s'));
-  expect(moments).toEqual([9200]);
-});
+    await userEvent.click(button('Let the machine hunt'));
+    expect(hunts.map(({ plant, round }) => [plant, round])).toEqual([
+      [bug!.name, 0],
+      [bug!.name, 1],
+    ]);
+    hunts[1]!.listener.went({ plays: 40, steps: 9 });
+    await expect.element(page.getByText(/Found\..*9 steps/)).toBeVisible();
+    hunts[1]!.listener.found(found);
+    await expect
+      .element(page.getByRole('listitem').first())
+      .toHaveTextContent(/8\.0 s\s*Partition Ana, Bo from Cleo, Dov, Eli/);
+    expect(shown).toEqual([found]);
+    await userEvent.click(button('9.2 s'));
+    expect(moments).toEqual([9200]);
+  },
+);
 
-test('who goes to another bug or another page ends the hunt', async () => {
+test('who goes to another bug or another page ends the hunt', { tags: 'rest' }, async () => {
   const { part, hunts } = await open();
   await userEvent.click(button('Let the machine hunt'));
   part.bug = bugs[1];

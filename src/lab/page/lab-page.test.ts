@@ -84,7 +84,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
 });
 
 describe('by keys alone', () => {
-  test('arrows move the moment, points step from event to event', async () => {
+  test('arrows move the moment, points step from event to event', { tags: 'rest' }, async () => {
     await open();
     const slider = moment();
     (slider.element() as HTMLElement).focus();
@@ -96,7 +96,7 @@ describe('by keys alone', () => {
     await expect.element(slider).toHaveAttribute('aria-valuenow', '20.00');
   });
 
-  test('one parts them by names, and cuts a link one way', { tags: 'rest' }, async () => {
+  test('one parts them by names, and cuts a link one way', { tags: 'slow' }, async () => {
     await open();
     await userEvent.click(page.getByRole('button', { name: 'Partition' }));
     expect(focused()?.matches('input')).toBe(true);
@@ -164,7 +164,7 @@ test('own steps replace the story, and can be undone and removed', { tags: 'rest
   await expect.element(page.getByText('Any three have one in common')).toBeVisible();
 });
 
-test('the list is grouped by module, and searched by term', async () => {
+test('the list is grouped by module, and searched by term', { tags: 'rest' }, async () => {
   await open();
   await userEvent.click(button('Experiments'));
   await expect.element(page.getByRole('heading', { name: '3. Consensus' })).toBeVisible();
@@ -213,7 +213,7 @@ test('a line drawn over the map parts who is on either side', async () => {
   });
 });
 
-test('on a device that is opened one writes and books, and each is a step', async () => {
+test('on a device that is opened one writes and books, and each is a step', { tags: 'rest' }, async () => {
   await open();
   await userEvent.click(device('Eli'));
   const paper = page.getByRole('textbox', { name: 'Eli’s page' });
@@ -260,30 +260,34 @@ test('what is told at this moment stands on the map and in the verdict', async (
   await expect.element(page.getByText('One owner at every moment: 10:00 is Cleo’s.')).toBeVisible();
 });
 
-test('from a play that the comparison opened, Back leads to the comparison, and Forward to the play', async () => {
-  await open();
-  const trigger = page.getByRole('button', { name: 'Compare engines' });
-  const table = page.getByRole('dialog', { name: 'One schedule, every engine' });
-  const isZab = page.getByText('The same, decided by Zab.');
-  await userEvent.click(trigger);
-  await userEvent.click(page.getByRole('button', { name: 'Zab', exact: true }));
-  await expect.element(isZab).toBeVisible();
-  expect(table.query()).toBeNull();
+test(
+  'from a play that the comparison opened, Back leads to the comparison, and Forward to the play',
+  { tags: 'rest' },
+  async () => {
+    await open();
+    const trigger = page.getByRole('button', { name: 'Compare engines' });
+    const table = page.getByRole('dialog', { name: 'One schedule, every engine' });
+    const isZab = page.getByText('The same, decided by Zab.');
+    await userEvent.click(trigger);
+    await userEvent.click(page.getByRole('button', { name: 'Zab', exact: true }));
+    await expect.element(isZab).toBeVisible();
+    expect(table.query()).toBeNull();
 
-  await userEvent.click(page.getByRole('button', { name: 'Back to the comparison' }));
-  await expect.element(table).toBeVisible();
-  expect(focused()).toBe(page.getByRole('button', { name: 'Zab', exact: true }).element());
-  await userEvent.keyboard('{Escape}');
-  expect(isZab.query()).toBeNull();
-  await expect.element(moment()).toHaveAttribute('aria-valuenow', '12.00');
+    await userEvent.click(page.getByRole('button', { name: 'Back to the comparison' }));
+    await expect.element(table).toBeVisible();
+    expect(focused()).toBe(page.getByRole('button', { name: 'Zab', exact: true }).element());
+    await userEvent.keyboard('{Escape}');
+    expect(isZab.query()).toBeNull();
+    await expect.element(moment()).toHaveAttribute('aria-valuenow', '12.00');
 
-  history.forward();
-  await expect.element(isZab).toBeVisible();
-  history.back();
-  await expect.element(table).toBeVisible();
-});
+    history.forward();
+    await expect.element(isZab).toBeVisible();
+    history.back();
+    await expect.element(table).toBeVisible();
+  },
+);
 
-test('a "Try it" runs from before its change, under its name', async () => {
+test('a "Try it" runs from before its change, under its name', { tags: 'rest' }, async () => {
   await open();
   await userEvent.click(button('Next'));
   await userEvent.click(button('Leave out the partition'));

@@ -71,42 +71,46 @@ test.each([
   expect(wall.scrollWidth).toBeLessThanOrEqual(width);
 });
 
-test('on a projector one votes, then sees which answer is right, and parts them by a line', async () => {
-  const { lab, played } = await onWall();
-  const right = story!.answers.find(({ isRight }) => isRight)!;
-  const verdict = page.getByText('Nobody has booked yet.');
-  expect(verdict.query()).toBeNull();
-  await userEvent.click(page.getByRole('button', { name: story!.answers[0]!.words }));
-  await expect.element(verdict).toBeVisible();
-  const lit = lab.renderRoot.querySelector('lab-teach-wall')!.renderRoot.querySelector('.right')!;
-  expect(lit.textContent.trim()).toBe(right.words);
+test(
+  'on a projector one votes, then sees which answer is right, and parts them by a line',
+  { tags: 'rest' },
+  async () => {
+    const { lab, played } = await onWall();
+    const right = story!.answers.find(({ isRight }) => isRight)!;
+    const verdict = page.getByText('Nobody has booked yet.');
+    expect(verdict.query()).toBeNull();
+    await userEvent.click(page.getByRole('button', { name: story!.answers[0]!.words }));
+    await expect.element(verdict).toBeVisible();
+    const lit = lab.renderRoot.querySelector('lab-teach-wall')!.renderRoot.querySelector('.right')!;
+    expect(lit.textContent.trim()).toBe(right.words);
 
-  await userEvent.keyboard('{PageDown}');
-  await expect.element(page.getByText('7.5 s', { exact: true })).toBeVisible();
+    await userEvent.keyboard('{PageDown}');
+    await expect.element(page.getByText('7.5 s', { exact: true })).toBeVisible();
 
-  const map = lab.renderRoot.querySelector('lab-teach-wall')!.renderRoot.querySelector('lab-map')!;
-  const ground = map.renderRoot.querySelector<HTMLElement>('.ground')!;
-  const { left, top, width, height } = ground.getBoundingClientRect();
-  ground.setPointerCapture = () => undefined;
-  const fire = (type: string, x: number, y: number) =>
-    ground.dispatchEvent(
-      new PointerEvent(type, {
-        clientX: left + x * width,
-        clientY: top + y * height,
-        pointerId: 1,
-        bubbles: true,
-      }),
-    );
-  fire('pointerdown', 0.42, 0.1);
-  fire('pointermove', 0.42, 0.5);
-  fire('pointerup', 0.42, 0.97);
-  await expect
-    .poll(() => played.at(-1))
-    .toMatchObject({
-      type: 'part',
-      groups: [
-        [0, 1],
-        [2, 3, 4],
-      ],
-    });
-});
+    const map = lab.renderRoot.querySelector('lab-teach-wall')!.renderRoot.querySelector('lab-map')!;
+    const ground = map.renderRoot.querySelector<HTMLElement>('.ground')!;
+    const { left, top, width, height } = ground.getBoundingClientRect();
+    ground.setPointerCapture = () => undefined;
+    const fire = (type: string, x: number, y: number) =>
+      ground.dispatchEvent(
+        new PointerEvent(type, {
+          clientX: left + x * width,
+          clientY: top + y * height,
+          pointerId: 1,
+          bubbles: true,
+        }),
+      );
+    fire('pointerdown', 0.42, 0.1);
+    fire('pointermove', 0.42, 0.5);
+    fire('pointerup', 0.42, 0.97);
+    await expect
+      .poll(() => played.at(-1))
+      .toMatchObject({
+        type: 'part',
+        groups: [
+          [0, 1],
+          [2, 3, 4],
+        ],
+      });
+  },
+);

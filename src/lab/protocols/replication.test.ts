@@ -32,7 +32,7 @@ const play = (mode: string, seed: number, wipes: boolean) => {
 
 test.each(['sync', 'chain', 'craq', 'strict'])(
   'whatever a visitor does, %s shows no stale read',
-  { tags: 'rest' },
+  { tags: 'slow' },
   mode => {
     for (let seed = 0; seed < 6; seed++)
       expect(play(mode, seed, false).verdicts.filter(({ holds }) => !holds)).toEqual([]);

@@ -25,7 +25,7 @@ const isInOrder = (times: readonly number[]) => times.every((ms, n) => n === 0 |
 
 test(
   'whatever is done to it, a world goes on, nobody is promised what another has, and it is the same a second time',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     fc.assert(
       fc.property(experiments({ forMs: 8000, steps: 16, isHonest: true }), experiment => {
@@ -55,7 +55,7 @@ test(
 
 test(
   'what goes on from a moment of another play is what is played from the beginning',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const experiment = experiments({ forMs: 8000, steps: 16, isHonest: true });
     fc.assert(

@@ -165,32 +165,36 @@ describe('two members', () => {
     }
   });
 
-  test('[NET100] however long signing and verifying take at either end, both come up', () => {
-    fc.assert(
-      fc.property(fc.infiniteStream(fc.nat(3)), choices => {
-        const { left, right } = ends();
-        left.slow = right.slow = true;
-        const turns = [
-          () => left.answerAll(),
-          () => right.answerAll(),
-          () =>
-            left.said.splice(0, 1).forEach(bytes => {
-              right.hear(bytes);
-            }),
-          () =>
-            right.said.splice(0, 1).forEach(bytes => {
-              left.hear(bytes);
-            }),
-        ];
-        for (let turn = 0; turn < 400; turn++) {
-          if (left.machine.isUp && right.machine.isUp) break;
-          turns[choices.next().value ?? 0]?.();
-        }
-        expect([left.outcome, right.outcome]).toEqual(['up', 'up']);
-      }),
-      { numRuns: 100 },
-    );
-  });
+  test(
+    '[NET100] however long signing and verifying take at either end, both come up',
+    { tags: 'rest' },
+    () => {
+      fc.assert(
+        fc.property(fc.infiniteStream(fc.nat(3)), choices => {
+          const { left, right } = ends();
+          left.slow = right.slow = true;
+          const turns = [
+            () => left.answerAll(),
+            () => right.answerAll(),
+            () =>
+              left.said.splice(0, 1).forEach(bytes => {
+                right.hear(bytes);
+              }),
+            () =>
+              right.said.splice(0, 1).forEach(bytes => {
+                left.hear(bytes);
+              }),
+          ];
+          for (let turn = 0; turn < 400; turn++) {
+            if (left.machine.isUp && right.machine.isUp) break;
+            turns[choices.next().value ?? 0]?.();
+          }
+          expect([left.outcome, right.outcome]).toEqual(['up', 'up']);
+        }),
+        { numRuns: 100 },
+      );
+    },
+  );
 
   test('[NET101] an end that is up may send at once: a frame that overtakes `ready` counts as `ready` and is not lost', () => {
     const other = ends();
@@ -391,29 +395,33 @@ describe('who is refused', () => {
     expect(others.left.outcome).toBe('up');
   });
 
-  test('[NET107] whatever bytes come, nothing throws, each machine ends once, and only what was proven is up', () => {
-    const { left, right } = ends();
-    const words: Uint8Array[] = [];
-    carry(left, right, bytes => {
-      words.push(bytes);
-      return bytes;
-    });
-    words.push(
-      frame,
-      new Uint8Array(),
-      new Uint8Array(2000).fill(0xa1),
-      encodeProof({ mac: new Uint8Array(32), signature: new Uint8Array(64) }),
-    );
-    const word = fc.constantFrom(...words);
-    const step = fc.oneof(word, fc.uint8Array({ maxLength: 200 }));
-    fc.assert(
-      fc.property(fc.array(step, { maxLength: 8 }), script => {
-        const { right: end } = ends();
-        for (const bytes of script) end.hear(bytes);
-        expect(end.effects.filter(({ type }) => type === 'refuse').length).toBeLessThanOrEqual(1);
-        expect(end.effects.some(({ type }) => type === 'up' || type === 'frame')).toBe(false);
-      }),
-      { numRuns: 300 },
-    );
-  });
+  test(
+    '[NET107] whatever bytes come, nothing throws, each machine ends once, and only what was proven is up',
+    { tags: 'rest' },
+    () => {
+      const { left, right } = ends();
+      const words: Uint8Array[] = [];
+      carry(left, right, bytes => {
+        words.push(bytes);
+        return bytes;
+      });
+      words.push(
+        frame,
+        new Uint8Array(),
+        new Uint8Array(2000).fill(0xa1),
+        encodeProof({ mac: new Uint8Array(32), signature: new Uint8Array(64) }),
+      );
+      const word = fc.constantFrom(...words);
+      const step = fc.oneof(word, fc.uint8Array({ maxLength: 200 }));
+      fc.assert(
+        fc.property(fc.array(step, { maxLength: 8 }), script => {
+          const { right: end } = ends();
+          for (const bytes of script) end.hear(bytes);
+          expect(end.effects.filter(({ type }) => type === 'refuse').length).toBeLessThanOrEqual(1);
+          expect(end.effects.some(({ type }) => type === 'up' || type === 'frame')).toBe(false);
+        }),
+        { numRuns: 300 },
+      );
+    },
+  );
 });

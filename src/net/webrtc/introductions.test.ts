@@ -59,7 +59,7 @@ async function until(holds: () => boolean): Promise<void> {
   }
 }
 
-test('[NET124] a newcomer that reaches one peer meets the rest through it', async () => {
+test('[NET124] a newcomer that reaches one peer meets the rest through it', { tags: 'rest' }, async () => {
   const server = new InPageServer();
   vi.stubGlobal('WebSocket', server.socket);
   // Everybody sees the first and nobody else.
@@ -94,22 +94,26 @@ test(
   },
 );
 
-test('[NET131] an offer and an answer that people carry make a link with no server at all, and the rest follows', async () => {
-  const server = new InPageServer();
-  vi.stubGlobal('WebSocket', server.socket);
-  const space = newSpace();
-  const [ana, bo] = [await enter(space), await enter(space)];
-  await until(() => ana.linked.size === 1 && bo.linked.size === 1);
-  server.goDown();
-  const cy = await enter(space);
-  const offer = await ana.mesh.offerText();
-  const answer = await cy.mesh.answerText(offer ?? '');
-  if (!answer.ok) throw new Error(answer.reason);
-  expect(await ana.mesh.acceptText(answer.text)).toEqual({ ok: true });
-  await until(() => cy.linked.size === 2 && ana.linked.size === 2 && bo.linked.size === 2);
-  for (const link of cy.linked.keys()) cy.mesh.send(link, 'data', Uint8Array.of(9));
-  await until(() => ana.heard.includes(9) && bo.heard.includes(9));
-});
+test(
+  '[NET131] an offer and an answer that people carry make a link with no server at all, and the rest follows',
+  { tags: 'rest' },
+  async () => {
+    const server = new InPageServer();
+    vi.stubGlobal('WebSocket', server.socket);
+    const space = newSpace();
+    const [ana, bo] = [await enter(space), await enter(space)];
+    await until(() => ana.linked.size === 1 && bo.linked.size === 1);
+    server.goDown();
+    const cy = await enter(space);
+    const offer = await ana.mesh.offerText();
+    const answer = await cy.mesh.answerText(offer ?? '');
+    if (!answer.ok) throw new Error(answer.reason);
+    expect(await ana.mesh.acceptText(answer.text)).toEqual({ ok: true });
+    await until(() => cy.linked.size === 2 && ana.linked.size === 2 && bo.linked.size === 2);
+    for (const link of cy.linked.keys()) cy.mesh.send(link, 'data', Uint8Array.of(9));
+    await until(() => ana.heard.includes(9) && bo.heard.includes(9));
+  },
+);
 
 test('[NET132] texts are used once, by whom they are for, in their turn', async () => {
   const server = new InPageServer();

@@ -71,53 +71,59 @@ test('[NET72] the outbox lane of a link that is up can be lent as well, and that
   right.transport.close();
 });
 
-test('[NET110] a replica that comes back under a new session: the newer link wins, and the old session is not met again', async () => {
-  const space = newSpace();
-  const identity = await newIdentity(space);
-  const [ana, first, second] = await Promise.all([
-    openEnd(place, space, 1),
-    openEnd(place, space, 2, identity),
-    openEnd(place, space, 3, identity),
-  ]);
-  const ends = [ana, first, second];
-  const heard: TransportEvent[] = [];
-  ana.transport.subscribe(event => heard.push(event));
-  const told = [[], []] as [TransportEvent[], TransportEvent[]];
-  first.transport.subscribe(event => told[0].push(event));
-  second.transport.subscribe(event => told[1].push(event));
-  const ups = () => heard.filter(event => event.type === 'link-up');
-  const until = async (holds: () => boolean): Promise<void> => {
-    while (!holds()) {
-      await new Promise(resolve => setTimeout(resolve, 5));
-      for (const { transport } of ends) transport.tick();
-    }
-  };
-  ana.setOnline(true);
-  first.setOnline(true);
-  await until(() => ups().length === 1);
-  // The first one is still there, like a page that froze.
-  second.setOnline(true);
-  await until(() => ups().length === 2);
-  const [old, newer] = ups();
-  expect(newer?.replicaId).toBe(old?.replicaId);
-  expect(heard.filter(event => event.type === 'link-down')).toEqual([
-    { type: 'link-down', linkId: old?.linkId, reason: 'replaced' },
-  ]);
-  expect(heard.findIndex(({ type }) => type === 'link-down')).toBeLessThan(
-    heard.indexOf(newer ?? { type: 'signaling', state: 'off' }),
-  );
-  // It wants to come back, by an offer or by asking for one, but is not let in.
-  await until(() => ana.transport.refusals.get('signal: old-session') > 0);
-  await until(() => told.every(events => events.some(({ type }) => type === 'copy')));
-  expect(ups().length).toBe(2);
-  // These two have met as well, and know that they are the same replica. They also know it when the
-  // other has gone.
-  const copies = told.map(events => events.flatMap(event => (event.type === 'copy' ? [event.isThere] : [])));
-  expect(copies).toEqual([[true], [true]]);
-  second.transport.close();
-  await until(() => told[0].some(event => event.type === 'copy' && !event.isThere));
-  for (const { transport } of ends) transport.close();
-});
+test(
+  '[NET110] a replica that comes back under a new session: the newer link wins, and the old session is not met again',
+  { tags: 'rest' },
+  async () => {
+    const space = newSpace();
+    const identity = await newIdentity(space);
+    const [ana, first, second] = await Promise.all([
+      openEnd(place, space, 1),
+      openEnd(place, space, 2, identity),
+      openEnd(place, space, 3, identity),
+    ]);
+    const ends = [ana, first, second];
+    const heard: TransportEvent[] = [];
+    ana.transport.subscribe(event => heard.push(event));
+    const told = [[], []] as [TransportEvent[], TransportEvent[]];
+    first.transport.subscribe(event => told[0].push(event));
+    second.transport.subscribe(event => told[1].push(event));
+    const ups = () => heard.filter(event => event.type === 'link-up');
+    const until = async (holds: () => boolean): Promise<void> => {
+      while (!holds()) {
+        await new Promise(resolve => setTimeout(resolve, 5));
+        for (const { transport } of ends) transport.tick();
+      }
+    };
+    ana.setOnline(true);
+    first.setOnline(true);
+    await until(() => ups().length === 1);
+    // The first one is still there, like a page that froze.
+    second.setOnline(true);
+    await until(() => ups().length === 2);
+    const [old, newer] = ups();
+    expect(newer?.replicaId).toBe(old?.replicaId);
+    expect(heard.filter(event => event.type === 'link-down')).toEqual([
+      { type: 'link-down', linkId: old?.linkId, reason: 'replaced' },
+    ]);
+    expect(heard.findIndex(({ type }) => type === 'link-down')).toBeLessThan(
+      heard.indexOf(newer ?? { type: 'signaling', state: 'off' }),
+    );
+    // It wants to come back, by an offer or by asking for one, but is not let in.
+    await until(() => ana.transport.refusals.get('signal: old-session') > 0);
+    await until(() => told.every(events => events.some(({ type }) => type === 'copy')));
+    expect(ups().length).toBe(2);
+    // These two have met as well, and know that they are the same replica. They also know it when the
+    // other has gone.
+    const copies = told.map(events =>
+      events.flatMap(event => (event.type === 'copy' ? [event.isThere] : [])),
+    );
+    expect(copies).toEqual([[true], [true]]);
+    second.transport.close();
+    await until(() => told[0].some(event => event.type === 'copy' && !event.isThere));
+    for (const { transport } of ends) transport.close();
+  },
+);
 
 test('[NET101] a link is open for frames, the outbox lane among them, once the other end is proven and not before', async () => {
   const space = newSpace();
@@ -141,29 +147,33 @@ test('[NET101] a link is open for frames, the outbox lane among them, once the o
   for (const { transport } of [ana, eve]) transport.close();
 });
 
-test('[NET114] an end that does not know yet who it is connects, and its link is up once it has said so', async () => {
-  const space = newSpace();
-  let connected = 0;
-  const makePeer: MakePeer = options => {
-    const peer = browserPlatform.makePeer(options);
-    peer.on('connect', () => connected++);
-    return peer;
-  };
-  const counted = { ...place, platform: { ...browserPlatform, makePeer } };
-  let introduce: (identity: LinkIdentity) => void = () => undefined;
-  const identity = new Promise<LinkIdentity>(resolve => (introduce = resolve));
-  const ends = [await openEnd(counted, space, 1), await openEnd(counted, space, 2, identity)];
-  let ups = 0;
-  for (const { transport } of ends) transport.subscribe(({ type }) => (ups += type === 'link-up' ? 1 : 0));
-  for (const end of ends) end.setOnline(true);
-  const pass = async (): Promise<void> => {
-    await new Promise(resolve => setTimeout(resolve, 5));
-    for (const { transport } of ends) transport.tick();
-  };
-  while (connected < 2) await pass();
-  for (let i = 0; i < 20; i++) await pass();
-  expect(ups).toBe(0);
-  introduce(await newIdentity(space));
-  while (ups < 2) await pass();
-  for (const { transport } of ends) transport.close();
-});
+test(
+  '[NET114] an end that does not know yet who it is connects, and its link is up once it has said so',
+  { tags: 'rest' },
+  async () => {
+    const space = newSpace();
+    let connected = 0;
+    const makePeer: MakePeer = options => {
+      const peer = browserPlatform.makePeer(options);
+      peer.on('connect', () => connected++);
+      return peer;
+    };
+    const counted = { ...place, platform: { ...browserPlatform, makePeer } };
+    let introduce: (identity: LinkIdentity) => void = () => undefined;
+    const identity = new Promise<LinkIdentity>(resolve => (introduce = resolve));
+    const ends = [await openEnd(counted, space, 1), await openEnd(counted, space, 2, identity)];
+    let ups = 0;
+    for (const { transport } of ends) transport.subscribe(({ type }) => (ups += type === 'link-up' ? 1 : 0));
+    for (const end of ends) end.setOnline(true);
+    const pass = async (): Promise<void> => {
+      await new Promise(resolve => setTimeout(resolve, 5));
+      for (const { transport } of ends) transport.tick();
+    };
+    while (connected < 2) await pass();
+    for (let i = 0; i < 20; i++) await pass();
+    expect(ups).toBe(0);
+    introduce(await newIdentity(space));
+    while (ups < 2) await pass();
+    for (const { transport } of ends) transport.close();
+  },
+);

@@ -56,7 +56,7 @@ test('[NET52] what a member sealed and is no signal is refused, and counts as he
 
 test(
   '[NET53] a hundred thousand changed signals: nothing throws, none opens, and nothing is kept of them',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const [from, to] = await pair();
     const random = new SeededRandom(53);
@@ -87,7 +87,7 @@ test(
   },
 );
 
-test('[NET53] senders whose sequence is kept are bounded, and the latest are', async () => {
+test('[NET53] senders whose sequence is kept are bounded, and the latest are', { tags: 'rest' }, async () => {
   const [from, to] = await pair();
   const id = (n: number): string => n.toString(16).padStart(32, '0');
   const bodies: string[] = [];

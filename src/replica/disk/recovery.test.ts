@@ -119,30 +119,34 @@ function namedIn(scene: Scene): Set<ReplicaId> {
   return names;
 }
 
-test('[SYNC65] [SYNC66] the new log seals the old one, which clocks for peers that know the seal leave out', () => {
-  const scene = forgetful();
-  const old = scene.peer(1).replica.clock;
-  scene.open(0);
-  scene.run(8000);
-  const { replica } = scene.peer(0);
-  const [sealed] = [...old.keys()].filter(name => name !== scene.peer(1).replicaId);
-  expect(sealed).not.toBe(replica.replicaId);
-  expect(replica.clock.get(sealed as ReplicaId)).toBe(4);
-  const named = namedIn(scene);
-  // Lost messages make them say whole clocks.
-  scene.shapeAll({ loss: 0.9 });
-  for (const index of [0, 1]) scene.type(index, `lost by ${String(index)}`);
-  scene.run(3000);
-  scene.heal();
-  expect(scene.converge()).toBeDefined();
-  expect(named).toEqual(new Set([replica.replicaId, scene.peer(1).replicaId]));
-  // A newcomer knows no seal, so it is told of all logs.
-  const newcomer = namedIn(scene);
-  scene.add({ device: 7 });
-  expect(scene.converge()).toBeDefined();
-  expect(newcomer.has(sealed as ReplicaId)).toBe(true);
-  expect(scene.textOf(2)).toBe(scene.textOf(0));
-});
+test(
+  '[SYNC65] [SYNC66] the new log seals the old one, which clocks for peers that know the seal leave out',
+  { tags: 'rest' },
+  () => {
+    const scene = forgetful();
+    const old = scene.peer(1).replica.clock;
+    scene.open(0);
+    scene.run(8000);
+    const { replica } = scene.peer(0);
+    const [sealed] = [...old.keys()].filter(name => name !== scene.peer(1).replicaId);
+    expect(sealed).not.toBe(replica.replicaId);
+    expect(replica.clock.get(sealed as ReplicaId)).toBe(4);
+    const named = namedIn(scene);
+    // Lost messages make them say whole clocks.
+    scene.shapeAll({ loss: 0.9 });
+    for (const index of [0, 1]) scene.type(index, `lost by ${String(index)}`);
+    scene.run(3000);
+    scene.heal();
+    expect(scene.converge()).toBeDefined();
+    expect(named).toEqual(new Set([replica.replicaId, scene.peer(1).replicaId]));
+    // A newcomer knows no seal, so it is told of all logs.
+    const newcomer = namedIn(scene);
+    scene.add({ device: 7 });
+    expect(scene.converge()).toBeDefined();
+    expect(newcomer.has(sealed as ReplicaId)).toBe(true);
+    expect(scene.textOf(2)).toBe(scene.textOf(0));
+  },
+);
 
 test('[SYNC65] a log whose end has come back is over all the same, once another took its place', () => {
   const { scene } = acquainted(2);
@@ -163,26 +167,30 @@ test('[SYNC65] a log whose end has come back is over all the same, once another 
   for (const peer of scene.running()) expect(peer.replica.forkedDevices.size).toBe(0);
 });
 
-test('[SYNC65] what turns up beyond a seal is taken like anything else, and nothing is lost', () => {
-  const { scene, before } = acquainted(3);
-  scene.type(0, 'forgotten ');
-  scene.run(1000);
-  // The last words reach the absent one when it asks for them.
-  scene.cut(0, 1);
-  scene.type(0, 'late ');
-  scene.run(300);
-  scene.partition([0, 1], [2]);
-  forget(scene, before);
-  scene.run(500);
-  scene.open(0);
-  scene.run(8000);
-  expect(scene.textOf(0)).toBe('kept forgotten ');
-  expect(scene.peer(0).replica.incarnation).toBe(1);
-  scene.type(0, 'on ');
-  scene.run(1000);
-  scene.heal();
-  expect(scene.converge()).toBeDefined();
-  for (const index of [0, 1, 2])
-    for (const word of ['kept', 'forgotten', 'late', 'on']) expect(scene.textOf(index)).toContain(word);
-  for (const peer of scene.running()) expect(peer.replica.forkedDevices.size).toBe(0);
-});
+test(
+  '[SYNC65] what turns up beyond a seal is taken like anything else, and nothing is lost',
+  { tags: 'rest' },
+  () => {
+    const { scene, before } = acquainted(3);
+    scene.type(0, 'forgotten ');
+    scene.run(1000);
+    // The last words reach the absent one when it asks for them.
+    scene.cut(0, 1);
+    scene.type(0, 'late ');
+    scene.run(300);
+    scene.partition([0, 1], [2]);
+    forget(scene, before);
+    scene.run(500);
+    scene.open(0);
+    scene.run(8000);
+    expect(scene.textOf(0)).toBe('kept forgotten ');
+    expect(scene.peer(0).replica.incarnation).toBe(1);
+    scene.type(0, 'on ');
+    scene.run(1000);
+    scene.heal();
+    expect(scene.converge()).toBeDefined();
+    for (const index of [0, 1, 2])
+      for (const word of ['kept', 'forgotten', 'late', 'on']) expect(scene.textOf(index)).toContain(word);
+    for (const peer of scene.running()) expect(peer.replica.forkedDevices.size).toBe(0);
+  },
+);

@@ -36,17 +36,21 @@ const rewritten = (lone: Lone) =>
 const own = ({ replica }: Lone): BatchKey =>
   keyOf([...replica.delivered].find(batch => batch?.replicaId === replica.replicaId) as Batch);
 
-test('[SYNC40] a damaged record of a batch in memory is written again, without head and outbox', () => {
-  const { lone, batches } = kept();
-  const [certificate, a, b, c] = batches as [Batch, Batch, Batch, Batch];
-  lone.scrub = () => found([own(lone), ...[certificate, a, c].map(keyOf)], [damagedOf(b)]);
-  lone.pass(scrubEveryMs + 1000);
-  expect(lone.scrubs).toEqual([undefined]);
-  expect(rewritten(lone)).toEqual([2]);
-  expect(lone.transactions[0]).toMatchObject({ heads: [], outbox: [], durability: 'relaxed' });
-  expect(lone.transactions[0]?.batches?.[0]?.bytes).toEqual(b.bytes);
-  expect(lone.replica.status().lost).toBe(0);
-});
+test(
+  '[SYNC40] a damaged record of a batch in memory is written again, without head and outbox',
+  { tags: 'rest' },
+  () => {
+    const { lone, batches } = kept();
+    const [certificate, a, b, c] = batches as [Batch, Batch, Batch, Batch];
+    lone.scrub = () => found([own(lone), ...[certificate, a, c].map(keyOf)], [damagedOf(b)]);
+    lone.pass(scrubEveryMs + 1000);
+    expect(lone.scrubs).toEqual([undefined]);
+    expect(rewritten(lone)).toEqual([2]);
+    expect(lone.transactions[0]).toMatchObject({ heads: [], outbox: [], durability: 'relaxed' });
+    expect(lone.transactions[0]?.batches?.[0]?.bytes).toEqual(b.bytes);
+    expect(lone.replica.status().lost).toBe(0);
+  },
+);
 
 test('[SYNC40] what was kept and is not there any more is written again, at the beginning, between and at the end', () => {
   const { lone, batches } = kept();

@@ -63,7 +63,7 @@ describe('a batch never outgrows its limit, whatever is pending', () => {
     expectSame(batchesOf(mine, author), mine, theirs, [documentOf(0), documentOf(1)]);
   });
 
-  test('many small inserts all over a text that others wrote', { tags: 'rest' }, () => {
+  test('many small inserts all over a text that others wrote', { tags: 'slow' }, () => {
     const { author, mine, theirs } = scene();
     const writer = documentsOf(new Author(3).replicaId);
     const other = new Author(3);

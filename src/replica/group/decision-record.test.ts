@@ -85,46 +85,50 @@ test('[AGREE31] a follower records only what the leader has not, and after a whi
   expect(bos.writes).toBe(1);
 });
 
-test('[AGREE32] a restored device goes on from the record in a higher epoch, whose entries count', async () => {
-  const { world, ana, bo, anas } = await two();
-  bo.kill();
-  book(ana, 'kept', 'monday');
-  book(ana, 'refused', 'monday');
-  for (const wish of ['one', 'two']) book(ana, wish, 'bus', 5);
-  cancel(ana, 'one');
-  anas.record.write(0);
-  const fresh = await world.add();
-  world.split(ana);
-  const [restored, reader] = [copyOf(fresh), copyOf()];
-  sync(anas, restored);
-  const { decisions, epochBefore } = restored.record.inheritance();
-  fresh.run(group => expect(group.restore(decisions, epochBefore)).toBeUndefined());
-  world.until(() => fresh.group.view().decides);
-  expect(fresh.group.view().epoch).toBe(2);
-  expect(new Map([...(fresh.group.machine?.decisions() ?? [])].map(one => [one.wish, one]))).toEqual(
-    new Map([...(ana.group.machine?.decisions() ?? [])].map(one => [one.wish, one])),
-  );
-  restored.record.write(0);
-  expect(restored.writes).toBe(0);
+test(
+  '[AGREE32] a restored device goes on from the record in a higher epoch, whose entries count',
+  { tags: 'rest' },
+  async () => {
+    const { world, ana, bo, anas } = await two();
+    bo.kill();
+    book(ana, 'kept', 'monday');
+    book(ana, 'refused', 'monday');
+    for (const wish of ['one', 'two']) book(ana, wish, 'bus', 5);
+    cancel(ana, 'one');
+    anas.record.write(0);
+    const fresh = await world.add();
+    world.split(ana);
+    const [restored, reader] = [copyOf(fresh), copyOf()];
+    sync(anas, restored);
+    const { decisions, epochBefore } = restored.record.inheritance();
+    fresh.run(group => expect(group.restore(decisions, epochBefore)).toBeUndefined());
+    world.until(() => fresh.group.view().decides);
+    expect(fresh.group.view().epoch).toBe(2);
+    expect(new Map([...(fresh.group.machine?.decisions() ?? [])].map(one => [one.wish, one]))).toEqual(
+      new Map([...(ana.group.machine?.decisions() ?? [])].map(one => [one.wish, one])),
+    );
+    restored.record.write(0);
+    expect(restored.writes).toBe(0);
 
-  // The old decider was not lost after all, and has a longer log.
-  for (const wish of ['a', 'b', 'c']) book(ana, wish, wish);
-  book(ana, 'theirs', 'friday');
-  book(fresh, 'ours', 'friday');
-  for (const { record } of [anas, restored]) record.write(0);
-  sync(anas, restored, reader);
-  for (const { owners } of [anas, restored, reader]) expect(owners('friday')).toEqual({ 1: 'ours' });
-  for (const { record } of [anas, reader]) expect(record.wish('theirs')).toEqual({ type: 'taken' });
-  expect(restored.record.placeBefore('a')).toBe(1);
-  world.heal();
-  world.until(() => ana.group.view().epoch === 2 && ana.group.view().decides);
-  expect(ana.group.view().conflicts).toContainEqual({
-    wish: 'theirs',
-    resource: 'friday',
-    place: 1,
-    owner: 'ours',
-  });
-});
+    // The old decider was not lost after all, and has a longer log.
+    for (const wish of ['a', 'b', 'c']) book(ana, wish, wish);
+    book(ana, 'theirs', 'friday');
+    book(fresh, 'ours', 'friday');
+    for (const { record } of [anas, restored]) record.write(0);
+    sync(anas, restored, reader);
+    for (const { owners } of [anas, restored, reader]) expect(owners('friday')).toEqual({ 1: 'ours' });
+    for (const { record } of [anas, reader]) expect(record.wish('theirs')).toEqual({ type: 'taken' });
+    expect(restored.record.placeBefore('a')).toBe(1);
+    world.heal();
+    world.until(() => ana.group.view().epoch === 2 && ana.group.view().decides);
+    expect(ana.group.view().conflicts).toContainEqual({
+      wish: 'theirs',
+      resource: 'friday',
+      place: 1,
+      owner: 'ours',
+    });
+  },
+);
 
 test('[LOCK21] a conflict is still known after the later epoch has recorded its refusal', async () => {
   const { world, ana, bo, anas } = await two();

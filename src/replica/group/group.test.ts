@@ -31,29 +31,33 @@ function book(tab: Tab, wish: string): { answer: Answer<Wished> | undefined } {
 }
 const stateOf = (tab: Tab, wish: string): string | undefined => tab.client.wish(wish)?.type;
 
-test('[AGREE1] one device made the space: it decides alone, and says so; a second learns and votes not', async () => {
-  const world = new Groups();
-  const ana = await world.add({ isFounder: true });
-  world.until(() => ana.group.view().decides);
-  expect(ana.group.view()).toMatchObject({
-    state: 'member',
-    role: 'leader',
-    epoch: 1,
-    protection: { type: 'alone' },
-  });
-  const bo = await world.add();
-  world.until(() => bo.group.view().decides);
-  world.pass(10_000);
-  expect(bo.group.view()).toMatchObject({ role: 'follower', learners: 1, majority: 1 });
-  expect(bo.group.view().leader?.deviceId).toBe(ana.deviceId);
-  const booked = book(bo, 'w1');
-  world.until(() => booked.answer !== undefined);
-  expect(booked.answer).toEqual({
-    ok: true,
-    value: { type: 'decided', state: { type: 'confirmed', place: 1 } },
-  });
-  expect(stateOf(ana, 'w1')).toBe('confirmed');
-});
+test(
+  '[AGREE1] one device made the space: it decides alone, and says so; a second learns and votes not',
+  { tags: 'rest' },
+  async () => {
+    const world = new Groups();
+    const ana = await world.add({ isFounder: true });
+    world.until(() => ana.group.view().decides);
+    expect(ana.group.view()).toMatchObject({
+      state: 'member',
+      role: 'leader',
+      epoch: 1,
+      protection: { type: 'alone' },
+    });
+    const bo = await world.add();
+    world.until(() => bo.group.view().decides);
+    world.pass(10_000);
+    expect(bo.group.view()).toMatchObject({ role: 'follower', learners: 1, majority: 1 });
+    expect(bo.group.view().leader?.deviceId).toBe(ana.deviceId);
+    const booked = book(bo, 'w1');
+    world.until(() => booked.answer !== undefined);
+    expect(booked.answer).toEqual({
+      ok: true,
+      value: { type: 'decided', state: { type: 'confirmed', place: 1 } },
+    });
+    expect(stateOf(ana, 'w1')).toBe('confirmed');
+  },
+);
 
 test('[AGREE2] only the maker of the space founds; a newcomer learns of it from anyone', async () => {
   const world = new Groups();
@@ -72,49 +76,57 @@ test('[AGREE2] only the maker of the space founds; a newcomer learns of it from 
   expect(bo.group.view().decides).toBe(false);
 });
 
-test('[AGREE3] the same place wished on both sides of a split is confirmed once, on the side of the majority', async () => {
-  const { world, tabs } = await five();
-  grown(world, tabs);
-  const voters = new Set(tabs[0]!.group.view().voters.map(({ deviceId }) => deviceId));
-  // The leader and one who does not vote, against the rest.
-  const { leader } = world;
-  const learner = tabs.find(tab => !voters.has(tab.deviceId))!;
-  world.split(leader!, learner);
-  const rest = tabs.filter(tab => tab !== leader && tab !== learner);
-  const [here, there] = [book(leader!, 'minority'), book(rest[0]!, 'majority')];
-  world.until(() => there.answer !== undefined);
-  expect(there.answer).toMatchObject({ value: { state: { type: 'confirmed' } } });
-  world.pass(5000);
-  expect(here.answer).toBeUndefined();
-  expect(leader!.group.view()).toMatchObject({ decides: false, reachable: 1, majority: 2 });
-  expect(stateOf(leader!, 'minority')).toBeUndefined();
-  world.heal();
-  world.until(() => here.answer !== undefined);
-  for (const tab of tabs) {
-    world.until(() => stateOf(tab, 'minority') !== undefined);
-    expect([stateOf(tab, 'minority'), stateOf(tab, 'majority')]).toEqual(['taken', 'confirmed']);
-    expect(tab.client.owners(slot.resource)).toEqual(new Map([[1, 'majority']]));
-  }
-});
+test(
+  '[AGREE3] the same place wished on both sides of a split is confirmed once, on the side of the majority',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs } = await five();
+    grown(world, tabs);
+    const voters = new Set(tabs[0]!.group.view().voters.map(({ deviceId }) => deviceId));
+    // The leader and one who does not vote, against the rest.
+    const { leader } = world;
+    const learner = tabs.find(tab => !voters.has(tab.deviceId))!;
+    world.split(leader!, learner);
+    const rest = tabs.filter(tab => tab !== leader && tab !== learner);
+    const [here, there] = [book(leader!, 'minority'), book(rest[0]!, 'majority')];
+    world.until(() => there.answer !== undefined);
+    expect(there.answer).toMatchObject({ value: { state: { type: 'confirmed' } } });
+    world.pass(5000);
+    expect(here.answer).toBeUndefined();
+    expect(leader!.group.view()).toMatchObject({ decides: false, reachable: 1, majority: 2 });
+    expect(stateOf(leader!, 'minority')).toBeUndefined();
+    world.heal();
+    world.until(() => here.answer !== undefined);
+    for (const tab of tabs) {
+      world.until(() => stateOf(tab, 'minority') !== undefined);
+      expect([stateOf(tab, 'minority'), stateOf(tab, 'majority')]).toEqual(['taken', 'confirmed']);
+      expect(tab.client.owners(slot.resource)).toEqual(new Map([[1, 'majority']]));
+    }
+  },
+);
 
-test('[AGREE4] a killed leader is followed by another; what was asked of it twice is one', async () => {
-  const { world, tabs } = await five();
-  grown(world, tabs);
-  const leader = world.leader!;
-  const other = tabs.find(tab => tab !== leader)!;
-  const first = book(other, 'w');
-  world.pass(10);
-  leader.kill();
-  const again = book(other, 'w');
-  world.until(() => first.answer !== undefined && again.answer !== undefined);
-  expect(first.answer).toEqual(again.answer);
-  expect(first.answer).toMatchObject({ value: { state: { type: 'confirmed' } } });
-  const atMs = world.nowMs;
-  // Who was killed is back with what it had, under its number.
-  await leader.open();
-  world.until(() => stateOf(leader, 'w') === 'confirmed' && leader.group.view().state === 'member');
-  expect(world.nowMs - atMs).toBeLessThan(30_000);
-});
+test(
+  '[AGREE4] a killed leader is followed by another; what was asked of it twice is one',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs } = await five();
+    grown(world, tabs);
+    const leader = world.leader!;
+    const other = tabs.find(tab => tab !== leader)!;
+    const first = book(other, 'w');
+    world.pass(10);
+    leader.kill();
+    const again = book(other, 'w');
+    world.until(() => first.answer !== undefined && again.answer !== undefined);
+    expect(first.answer).toEqual(again.answer);
+    expect(first.answer).toMatchObject({ value: { state: { type: 'confirmed' } } });
+    const atMs = world.nowMs;
+    // Who was killed is back with what it had, under its number.
+    await leader.open();
+    world.until(() => stateOf(leader, 'w') === 'confirmed' && leader.group.view().state === 'member');
+    expect(world.nowMs - atMs).toBeLessThan(30_000);
+  },
+);
 
 test('[AGREE5] all are killed and come back: what was confirmed is confirmed', { tags: 'rest' }, async () => {
   const { world, tabs } = await five();
@@ -136,49 +148,63 @@ test('[AGREE5] all are killed and come back: what was confirmed is confirmed', {
   expect(tabs.map(tab => tab.refusals.entries().size)).toEqual(tabs.map(() => 0));
 });
 
-test('[AGREE6] a store that is damaged or gone is another member, and never votes under its old number', async () => {
-  const { world, tabs } = await five();
-  grown(world, tabs);
-  const voters = tabs[0]!.group.view().voters;
-  const lost = tabs.find(tab => tab !== tabs[0] && voters.some(({ deviceId }) => deviceId === tab.deviceId))!;
-  const before = voters.find(({ deviceId }) => deviceId === lost.deviceId)!.member;
-  lost.kill();
-  const [row] = [...lost.store.rows.agreement.values()];
-  row!.record[row!.record.length - 1]! ^= 1;
-  await lost.open();
-  expect(lost.group.view().state).toBe('none');
-  world.until(() => tabs.every(tab => votersOf(tab) === 3 && tab.group.view().decides));
-  world.until(() => tabs.every(tab => tab.group.view().voters.every(({ member }) => member !== before)));
-  expect(lost.refusals.get('agreement: stored member lost')).toBe(1);
-});
+test(
+  '[AGREE6] a store that is damaged or gone is another member, and never votes under its old number',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs } = await five();
+    grown(world, tabs);
+    const voters = tabs[0]!.group.view().voters;
+    const lost = tabs.find(
+      tab => tab !== tabs[0] && voters.some(({ deviceId }) => deviceId === tab.deviceId),
+    )!;
+    const before = voters.find(({ deviceId }) => deviceId === lost.deviceId)!.member;
+    lost.kill();
+    const [row] = [...lost.store.rows.agreement.values()];
+    row!.record[row!.record.length - 1]! ^= 1;
+    await lost.open();
+    expect(lost.group.view().state).toBe('none');
+    world.until(() => tabs.every(tab => votersOf(tab) === 3 && tab.group.view().decides));
+    world.until(() => tabs.every(tab => tab.group.view().voters.every(({ member }) => member !== before)));
+    expect(lost.refusals.get('agreement: stored member lost')).toBe(1);
+  },
+);
 
-test('[AGREE7] a disk that refuses is tried again; meanwhile its member promises nothing', async () => {
-  const { world, tabs } = await five();
-  grown(world, tabs);
-  for (const tab of tabs) tab.diskFails = true;
-  const booked = book(tabs[1]!, 'w');
-  world.pass(6000);
-  expect(booked.answer).toBeUndefined();
-  for (const tab of tabs) tab.diskFails = false;
-  world.until(() => booked.answer !== undefined);
-  expect(booked.answer).toMatchObject({ value: { state: { type: 'confirmed' } } });
-});
+test(
+  '[AGREE7] a disk that refuses is tried again; meanwhile its member promises nothing',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs } = await five();
+    grown(world, tabs);
+    for (const tab of tabs) tab.diskFails = true;
+    const booked = book(tabs[1]!, 'w');
+    world.pass(6000);
+    expect(booked.answer).toBeUndefined();
+    for (const tab of tabs) tab.diskFails = false;
+    world.until(() => booked.answer !== undefined);
+    expect(booked.answer).toMatchObject({ value: { state: { type: 'confirmed' } } });
+  },
+);
 
-test('[AGREE8] a tab that is hidden for long hands over; one that freezes does so at once', async () => {
-  const { world, tabs } = await five();
-  grown(world, tabs);
-  const first = world.leader!;
-  first.run(group => group.setAway(true));
-  world.pass(tuning.hiddenMs / 2);
-  expect(world.leader).toBe(first);
-  world.until(() => world.leader !== undefined && world.leader !== first);
-  const second = world.leader!;
-  world.pass(1000);
-  second.run(group => group.freezing());
-  world.until(() => world.leader !== undefined && world.leader !== second);
-  // Who is hidden comes last.
-  expect(world.leader).not.toBe(first);
-});
+test(
+  '[AGREE8] a tab that is hidden for long hands over; one that freezes does so at once',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs } = await five();
+    grown(world, tabs);
+    const first = world.leader!;
+    first.run(group => group.setAway(true));
+    world.pass(tuning.hiddenMs / 2);
+    expect(world.leader).toBe(first);
+    world.until(() => world.leader !== undefined && world.leader !== first);
+    const second = world.leader!;
+    world.pass(1000);
+    second.run(group => group.freezing());
+    world.until(() => world.leader !== undefined && world.leader !== second);
+    // Who is hidden comes last.
+    expect(world.leader).not.toBe(first);
+  },
+);
 
 test('[AGREE8] who decides alone hands that on when hidden, and not when it is closed', async () => {
   const world = new Groups();
@@ -206,7 +232,7 @@ test('[AGREE8] who decides alone hands that on when hidden, and not when it is c
 
 test(
   '[AGREE19] each device counts for how long it is there, over its lives, and the group has it written',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const world = new Groups();
     const [ana, bo] = [await world.add({ isFounder: true }), await world.add()];
@@ -250,22 +276,26 @@ test('[AGREE20] a hold is over when its time of day is, though nobody decided me
   expect(bo.client.heldUntilMs('held')).toBeUndefined();
 });
 
-test('[AGREE20] a clock that jumps ahead does not cancel a hold whose confirmation is in the log', async () => {
-  const { world, tabs } = await five();
-  grown(world, tabs);
-  const leader = tabs.find(tab => tab.group.view().role === 'leader')!;
-  leader.client.book('held', { ...slot, ttlMs: 60_000 }, () => undefined);
-  world.until(() => leader.client.heldUntilMs('held') !== undefined);
-  world.split(leader);
-  leader.client.confirm('held', () => undefined);
-  leader.clockOffsetMs = 86_400_000;
-  world.pass(300);
-  world.heal();
-  world.pass(10_000);
-  expect(stateOf(leader, 'held')).toBe('confirmed');
-});
+test(
+  '[AGREE20] a clock that jumps ahead does not cancel a hold whose confirmation is in the log',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs } = await five();
+    grown(world, tabs);
+    const leader = tabs.find(tab => tab.group.view().role === 'leader')!;
+    leader.client.book('held', { ...slot, ttlMs: 60_000 }, () => undefined);
+    world.until(() => leader.client.heldUntilMs('held') !== undefined);
+    world.split(leader);
+    leader.client.confirm('held', () => undefined);
+    leader.clockOffsetMs = 86_400_000;
+    world.pass(300);
+    world.heal();
+    world.pass(10_000);
+    expect(stateOf(leader, 'held')).toBe('confirmed');
+  },
+);
 
-test('[AGREE26] a takeover on a full disk deposes nobody', async () => {
+test('[AGREE26] a takeover on a full disk deposes nobody', { tags: 'rest' }, async () => {
   const { world, tabs } = await five();
   grown(world, tabs);
   const taker = tabs.find(tab => !tab.group.view().voters.some(({ isSelf }) => isSelf))!;
@@ -282,68 +312,76 @@ test('[AGREE26] a takeover on a full disk deposes nobody', async () => {
   world.until(() => stateOf(others[0]!, 'later') === 'confirmed');
 });
 
-test('[AGREE9] a majority lost for good: a person begins anew where most is known, and the old quorum freezes when it returns', async () => {
-  const { world, tabs } = await five();
-  grown(world, tabs);
-  const isVoter = (tab: Tab) =>
-    tabs[0]!.group.view().voters.some(({ deviceId }) => deviceId === tab.deviceId);
-  const voters = tabs.filter(isVoter);
-  const learners = tabs.filter(tab => !isVoter(tab));
-  const early = book(learners[0]!, 'early');
-  world.until(() => early.answer !== undefined);
-  world.pass(1000);
-  expect(learners[0]!.group.recover()).toEqual({ reason: 'not-needed' });
-  world.split(...voters);
-  // The old side goes on, as it must: nobody can tell that it is not lost.
-  const old = book(voters[0]!, 'old');
-  world.until(() => old.answer !== undefined);
-  expect(old.answer).toMatchObject({ value: { state: { type: 'taken' } } });
-  voters[0]!.client.book('old seat', { resource: 'r', places: 1, place: 1 }, () => undefined);
-  world.until(() => stateOf(voters[0]!, 'old seat') === 'confirmed');
-  expect(learners[0]!.group.recover()).toBeUndefined();
-  world.until(() => learners.every(tab => tab.group.view().epoch === 2 && tab.group.view().decides));
-  expect(learners.map(tab => stateOf(tab, 'early'))).toEqual(['confirmed', 'confirmed']);
-  learners[1]!.client.book('new seat', { resource: 'r', places: 1, place: 1 }, () => undefined);
-  world.until(() => learners.every(tab => stateOf(tab, 'new seat') === 'confirmed'));
-  world.heal();
-  world.until(() => tabs.every(tab => tab.group.view().epoch === 2 && tab.group.view().decides));
-  for (const tab of voters)
-    expect(tab.group.view().conflicts).toEqual([
-      { wish: 'old seat', resource: 'r', place: 1, owner: 'new seat' },
-    ]);
-  expect(tabs.map(tab => stateOf(tab, 'old seat'))).toEqual(tabs.map(() => undefined));
-  // It is remembered.
-  voters[1]!.kill();
-  await voters[1]!.open();
-  world.until(() => voters[1]!.group.view().decides);
-  expect(voters[1]!.group.view().conflicts.length).toBe(1);
-});
+test(
+  '[AGREE9] a majority lost for good: a person begins anew where most is known, and the old quorum freezes when it returns',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs } = await five();
+    grown(world, tabs);
+    const isVoter = (tab: Tab) =>
+      tabs[0]!.group.view().voters.some(({ deviceId }) => deviceId === tab.deviceId);
+    const voters = tabs.filter(isVoter);
+    const learners = tabs.filter(tab => !isVoter(tab));
+    const early = book(learners[0]!, 'early');
+    world.until(() => early.answer !== undefined);
+    world.pass(1000);
+    expect(learners[0]!.group.recover()).toEqual({ reason: 'not-needed' });
+    world.split(...voters);
+    // The old side goes on, as it must: nobody can tell that it is not lost.
+    const old = book(voters[0]!, 'old');
+    world.until(() => old.answer !== undefined);
+    expect(old.answer).toMatchObject({ value: { state: { type: 'taken' } } });
+    voters[0]!.client.book('old seat', { resource: 'r', places: 1, place: 1 }, () => undefined);
+    world.until(() => stateOf(voters[0]!, 'old seat') === 'confirmed');
+    expect(learners[0]!.group.recover()).toBeUndefined();
+    world.until(() => learners.every(tab => tab.group.view().epoch === 2 && tab.group.view().decides));
+    expect(learners.map(tab => stateOf(tab, 'early'))).toEqual(['confirmed', 'confirmed']);
+    learners[1]!.client.book('new seat', { resource: 'r', places: 1, place: 1 }, () => undefined);
+    world.until(() => learners.every(tab => stateOf(tab, 'new seat') === 'confirmed'));
+    world.heal();
+    world.until(() => tabs.every(tab => tab.group.view().epoch === 2 && tab.group.view().decides));
+    for (const tab of voters)
+      expect(tab.group.view().conflicts).toEqual([
+        { wish: 'old seat', resource: 'r', place: 1, owner: 'new seat' },
+      ]);
+    expect(tabs.map(tab => stateOf(tab, 'old seat'))).toEqual(tabs.map(() => undefined));
+    // It is remembered.
+    voters[1]!.kill();
+    await voters[1]!.open();
+    world.until(() => voters[1]!.group.view().decides);
+    expect(voters[1]!.group.view().conflicts.length).toBe(1);
+  },
+);
 
-test('[AGREE10] recovery where less is known is refused, with who knows more; two recoveries end in one', async () => {
-  const { world, tabs } = await five();
-  grown(world, tabs);
-  const voters = tabs[0]!.group.view().voters;
-  const learners = tabs.filter(tab => !voters.some(({ deviceId }) => deviceId === tab.deviceId));
-  const others = tabs.filter(tab => !learners.includes(tab));
-  const [one, two] = [learners[0]!, learners[1]!];
-  world.split(one);
-  const booked = book(two, 'w');
-  world.until(() => booked.answer !== undefined && stateOf(two, 'w') === 'confirmed');
-  for (const tab of others) tab.kill();
-  world.heal();
-  world.pass(5000);
-  expect(one.group.recover()).toEqual({ reason: 'behind', further: two.replicaId });
-  world.split(one);
-  world.pass(5000);
-  expect(one.group.recover()).toBeUndefined();
-  expect(two.group.recover()).toBeUndefined();
-  world.until(() => one.group.view().decides && two.group.view().decides);
-  world.heal();
-  world.until(() => {
-    const [a, b] = [one.group.view(), two.group.view()];
-    return a.decides && b.decides && a.leader?.member === b.leader?.member;
-  });
-});
+test(
+  '[AGREE10] recovery where less is known is refused, with who knows more; two recoveries end in one',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs } = await five();
+    grown(world, tabs);
+    const voters = tabs[0]!.group.view().voters;
+    const learners = tabs.filter(tab => !voters.some(({ deviceId }) => deviceId === tab.deviceId));
+    const others = tabs.filter(tab => !learners.includes(tab));
+    const [one, two] = [learners[0]!, learners[1]!];
+    world.split(one);
+    const booked = book(two, 'w');
+    world.until(() => booked.answer !== undefined && stateOf(two, 'w') === 'confirmed');
+    for (const tab of others) tab.kill();
+    world.heal();
+    world.pass(5000);
+    expect(one.group.recover()).toEqual({ reason: 'behind', further: two.replicaId });
+    world.split(one);
+    world.pass(5000);
+    expect(one.group.recover()).toBeUndefined();
+    expect(two.group.recover()).toBeUndefined();
+    world.until(() => one.group.view().decides && two.group.view().decides);
+    world.heal();
+    world.until(() => {
+      const [a, b] = [one.group.view(), two.group.view()];
+      return a.decides && b.decides && a.leader?.member === b.leader?.member;
+    });
+  },
+);
 
 test('[AGREE11] what no honest member says is refused and counted, and changes nothing', async () => {
   const world = new Groups();
@@ -426,45 +464,53 @@ test('[AGREE17] the tab that votes for its device is closed, and another tab of 
   expect(bo.group.view().leader?.replicaId).toBe(second.replicaId);
 });
 
-test('[AGREE13] store, watches and locks: a paused holder is refused by its token', async () => {
-  const { world, tabs } = await five();
-  grown(world, tabs);
-  const [, bo, cleo] = tabs as [Tab, Tab, Tab];
-  const seen: string[] = [];
-  cleo.client.watch({ from: 'pen', to: 'peo' }, 1, changes => {
-    for (const { value } of changes ?? []) seen.push(new TextDecoder().decode(value));
-  });
-  const locked: { one?: Answer<Locked>; two?: Answer<Locked> } = {};
-  bo.client.lock('pen', 2000, answer => (locked.one = answer));
-  world.until(() => locked.one !== undefined);
-  if (locked.one?.ok !== true || locked.one.value.type !== 'acquired') throw new Error('no lock');
-  const first = locked.one.value.lock;
-  expect(first.holds).toBe(true);
-  const resource = new FencedResource();
-  expect(resource.admits(first.token)).toBe(true);
-  const held: { answer?: Answer<Locked> } = {};
-  cleo.client.lock('pen', 2000, answer => (held.answer = answer));
-  world.until(() => held.answer !== undefined);
-  expect(held.answer).toEqual({ ok: true, value: { type: 'held' } });
-  const written: Answer<Written>[] = [];
-  first.put('pen', utf8('bo'), answer => written.push(answer));
-  world.until(() => written.length === 1);
-  // Bo is paused for longer than its lease lasts.
-  world.pass(4000);
-  expect(first.holds).toBe(false);
-  cleo.client.lock('pen', 2000, answer => (locked.two = answer));
-  world.until(() => locked.two !== undefined);
-  if (locked.two?.ok !== true || locked.two.value.type !== 'acquired') throw new Error('no lock');
-  const second = locked.two.value.lock;
-  expect(second.token).toBeGreaterThan(first.token);
-  second.put('pen', utf8('cleo'), answer => written.push(answer));
-  first.put('pen', utf8('bo again'), answer => written.push(answer));
-  world.until(() => written.length === 3);
-  expect(written.map(answer => answer.ok && answer.value.succeeded).toSorted()).toEqual([false, true, true]);
-  expect([resource.admits(second.token), resource.admits(first.token)]).toEqual([true, false]);
-  world.until(() => seen.length === 2);
-  expect(seen).toEqual(['bo', 'cleo']);
-});
+test(
+  '[AGREE13] store, watches and locks: a paused holder is refused by its token',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs } = await five();
+    grown(world, tabs);
+    const [, bo, cleo] = tabs as [Tab, Tab, Tab];
+    const seen: string[] = [];
+    cleo.client.watch({ from: 'pen', to: 'peo' }, 1, changes => {
+      for (const { value } of changes ?? []) seen.push(new TextDecoder().decode(value));
+    });
+    const locked: { one?: Answer<Locked>; two?: Answer<Locked> } = {};
+    bo.client.lock('pen', 2000, answer => (locked.one = answer));
+    world.until(() => locked.one !== undefined);
+    if (locked.one?.ok !== true || locked.one.value.type !== 'acquired') throw new Error('no lock');
+    const first = locked.one.value.lock;
+    expect(first.holds).toBe(true);
+    const resource = new FencedResource();
+    expect(resource.admits(first.token)).toBe(true);
+    const held: { answer?: Answer<Locked> } = {};
+    cleo.client.lock('pen', 2000, answer => (held.answer = answer));
+    world.until(() => held.answer !== undefined);
+    expect(held.answer).toEqual({ ok: true, value: { type: 'held' } });
+    const written: Answer<Written>[] = [];
+    first.put('pen', utf8('bo'), answer => written.push(answer));
+    world.until(() => written.length === 1);
+    // Bo is paused for longer than its lease lasts.
+    world.pass(4000);
+    expect(first.holds).toBe(false);
+    cleo.client.lock('pen', 2000, answer => (locked.two = answer));
+    world.until(() => locked.two !== undefined);
+    if (locked.two?.ok !== true || locked.two.value.type !== 'acquired') throw new Error('no lock');
+    const second = locked.two.value.lock;
+    expect(second.token).toBeGreaterThan(first.token);
+    second.put('pen', utf8('cleo'), answer => written.push(answer));
+    first.put('pen', utf8('bo again'), answer => written.push(answer));
+    world.until(() => written.length === 3);
+    expect(written.map(answer => answer.ok && answer.value.succeeded).toSorted()).toEqual([
+      false,
+      true,
+      true,
+    ]);
+    expect([resource.admits(second.token), resource.admits(first.token)]).toEqual([true, false]);
+    world.until(() => seen.length === 2);
+    expect(seen).toEqual(['bo', 'cleo']);
+  },
+);
 
 /** Three voters, one of which has been opened again: what is copied of it is its number. */
 async function copiedVoter(options: { isOriginal?: boolean } = {}) {
@@ -484,37 +530,45 @@ const memberOf = (tab: Tab): number | undefined => {
   return voters.find(({ isSelf }) => isSelf)?.member;
 };
 
-test('[AGREE18] a store that knows that it is a copy has a number of its own: no side of a split has a majority by one voter twice', async () => {
-  const { world, voter, here, there } = await copiedVoter({ isOriginal: true });
-  const copy = await world.add({ copyOf: voter, isOriginal: true, isCopy: true });
-  // Long enough ago that nobody has a link to the other side any more.
-  const sides = [copy, there].flatMap(tab => [voter, here].map(other => [tab, other] as const));
-  for (const [tab, other] of sides) world.unlink(tab, other);
-  const [right, wrong] = [book(here, 'right'), book(there, 'wrong')];
-  world.until(() => right.answer !== undefined);
-  world.pass(20_000);
-  expect(wrong.answer).toBeUndefined();
-  expect(there.group.view().decides).toBe(false);
-  expect(copy.group.view().role).toBe('none');
-  for (const [tab, other] of sides) world.link(tab, other);
-  world.until(() => stateOf(copy, 'wrong') === 'taken' && stateOf(there, 'wrong') === 'taken');
-  expect(copy.client.owners(slot.resource)).toEqual(new Map([[1, 'right']]));
-  // The original has kept its number.
-  expect(voter.refusals.get('agreement: member copied')).toBe(0);
-});
+test(
+  '[AGREE18] a store that knows that it is a copy has a number of its own: no side of a split has a majority by one voter twice',
+  { tags: 'rest' },
+  async () => {
+    const { world, voter, here, there } = await copiedVoter({ isOriginal: true });
+    const copy = await world.add({ copyOf: voter, isOriginal: true, isCopy: true });
+    // Long enough ago that nobody has a link to the other side any more.
+    const sides = [copy, there].flatMap(tab => [voter, here].map(other => [tab, other] as const));
+    for (const [tab, other] of sides) world.unlink(tab, other);
+    const [right, wrong] = [book(here, 'right'), book(there, 'wrong')];
+    world.until(() => right.answer !== undefined);
+    world.pass(20_000);
+    expect(wrong.answer).toBeUndefined();
+    expect(there.group.view().decides).toBe(false);
+    expect(copy.group.view().role).toBe('none');
+    for (const [tab, other] of sides) world.link(tab, other);
+    world.until(() => stateOf(copy, 'wrong') === 'taken' && stateOf(there, 'wrong') === 'taken');
+    expect(copy.client.owners(slot.resource)).toEqual(new Map([[1, 'right']]));
+    // The original has kept its number.
+    expect(voter.refusals.get('agreement: member copied')).toBe(0);
+  },
+);
 
-test('[AGREE18] two stores that cannot know which is the copy: as soon as they meet, neither is the member that both were', async () => {
-  const { world, voter, here, there } = await copiedVoter();
-  const before = memberOf(voter);
-  const copy = await world.add({ copyOf: voter });
-  world.until(() => voter.refusals.get('agreement: member copied') > 0);
-  world.until(() => copy.refusals.get('agreement: member copied') > 0);
-  const votersNow = () => here.group.view().voters.map(({ member }) => member);
-  // Of their device one votes again, under a number that is its own.
-  world.until(() => !votersNow().includes(before ?? 0) && votersNow().length === 3);
-  world.until(() => [voter, copy].filter(tab => memberOf(tab) !== undefined).length === 1);
-  world.pass(20_000);
-  expect([voter, copy].map(tab => tab.refusals.get('agreement: member copied'))).toEqual([1, 1]);
-  const booked = book(copy, 'w');
-  world.until(() => booked.answer !== undefined && stateOf(there, 'w') === 'confirmed');
-});
+test(
+  '[AGREE18] two stores that cannot know which is the copy: as soon as they meet, neither is the member that both were',
+  { tags: 'rest' },
+  async () => {
+    const { world, voter, here, there } = await copiedVoter();
+    const before = memberOf(voter);
+    const copy = await world.add({ copyOf: voter });
+    world.until(() => voter.refusals.get('agreement: member copied') > 0);
+    world.until(() => copy.refusals.get('agreement: member copied') > 0);
+    const votersNow = () => here.group.view().voters.map(({ member }) => member);
+    // Of their device one votes again, under a number that is its own.
+    world.until(() => !votersNow().includes(before ?? 0) && votersNow().length === 3);
+    world.until(() => [voter, copy].filter(tab => memberOf(tab) !== undefined).length === 1);
+    world.pass(20_000);
+    expect([voter, copy].map(tab => tab.refusals.get('agreement: member copied'))).toEqual([1, 1]);
+    const booked = book(copy, 'w');
+    world.until(() => booked.answer !== undefined && stateOf(there, 'w') === 'confirmed');
+  },
+);

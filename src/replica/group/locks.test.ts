@@ -200,21 +200,29 @@ test(
 );
 const nothing = { type: 'group', told: { type: 'changed' } } as const;
 
-test('[LOCK12] no charter from before the lock or by a removed device moves anybody', async () => {
-  expect(await cyBringsElisCharter()).toEqual(nobodyIsMoved);
-});
+test(
+  '[LOCK12] no charter from before the lock or by a removed device moves anybody',
+  { tags: 'rest' },
+  async () => {
+    expect(await cyBringsElisCharter()).toEqual(nobodyIsMoved);
+  },
+);
 
-test('[LOCK12] where all followed the highest epoch before the lock, the group begins again', async () => {
-  const { world, ana, bo, eli } = await club('eli');
-  for (const tab of [ana, bo]) tell(eli, tab, highestCharter(eli));
-  expect(ana.group.view().epoch).toBe(counterMax);
-  await follow(world.lock(ana, [bo]), ana, bo);
-  renewed(ana, bo);
-  // His charter took the logs. What they had is told until it is asked for again.
-  expect(bo.group.view().conflicts).toMatchObject([{ wish: 'early' }]);
-  book([bo, ana], 'early', 1);
-  goOn([ana, bo]);
-});
+test(
+  '[LOCK12] where all followed the highest epoch before the lock, the group begins again',
+  { tags: 'rest' },
+  async () => {
+    const { world, ana, bo, eli } = await club('eli');
+    for (const tab of [ana, bo]) tell(eli, tab, highestCharter(eli));
+    expect(ana.group.view().epoch).toBe(counterMax);
+    await follow(world.lock(ana, [bo]), ana, bo);
+    renewed(ana, bo);
+    // His charter took the logs. What they had is told until it is asked for again.
+    expect(bo.group.view().conflicts).toMatchObject([{ wish: 'early' }]);
+    book([bo, ana], 'early', 1);
+    goOn([ana, bo]);
+  },
+);
 
 test('[LOCK12] an epoch under a lock begins in the first terms, whichever were used up', () => {
   const log = foundingLog([1]);
@@ -274,7 +282,7 @@ test(
   },
 );
 
-test('[AGREE27] one of three voters is removed and replaced', async () => {
+test('[AGREE27] one of three voters is removed and replaced', { tags: 'rest' }, async () => {
   const { world, ana, bo, cy } = await club();
   await follow(world.lock(ana, [bo, cy]), ana, bo, cy);
   goOn([ana, bo, cy]);
@@ -283,53 +291,65 @@ test('[AGREE27] one of three voters is removed and replaced', async () => {
   expect(voters.toSorted()).toEqual([ana, bo, cy].map(({ deviceId }) => deviceId).toSorted());
 });
 
-test('[AGREE27] the signer leaves at once: an always-on copy goes on, and a newcomer joins', async () => {
-  const { world, ana, bo } = await club('bo');
-  const lock = world.lock(ana, [bo]);
-  ana.kill();
-  await bo.follow(lock);
-  book([bo], 'alone', 2);
-  // It knows no lock at first, and nobody knows its entry.
-  const gate = {
-    access: { ...lock.access, locks: lock.access.locks.slice(0, 0), writers: new Set<string>() },
-  };
-  const newcomer = await world.add({ lock, gate });
-  world.pass(10_000);
-  expect([newcomer.group.view().state, newcomer.group.found()]).toEqual(['none', { reason: 'under-way' }]);
-  lock.access.writers.add(toHex(newcomer.deviceKey));
-  gate.access = { ...lock.access, locks: [...lock.access.locks] };
-  goOn([bo, newcomer], 'alone');
-  await ana.follow(lock);
-  goOn([ana, bo, newcomer], 'alone');
-});
+test(
+  '[AGREE27] the signer leaves at once: an always-on copy goes on, and a newcomer joins',
+  { tags: 'rest' },
+  async () => {
+    const { world, ana, bo } = await club('bo');
+    const lock = world.lock(ana, [bo]);
+    ana.kill();
+    await bo.follow(lock);
+    book([bo], 'alone', 2);
+    // It knows no lock at first, and nobody knows its entry.
+    const gate = {
+      access: { ...lock.access, locks: lock.access.locks.slice(0, 0), writers: new Set<string>() },
+    };
+    const newcomer = await world.add({ lock, gate });
+    world.pass(10_000);
+    expect([newcomer.group.view().state, newcomer.group.found()]).toEqual(['none', { reason: 'under-way' }]);
+    lock.access.writers.add(toHex(newcomer.deviceKey));
+    gate.access = { ...lock.access, locks: [...lock.access.locks] };
+    goOn([bo, newcomer], 'alone');
+    await ana.follow(lock);
+    goOn([ana, bo, newcomer], 'alone');
+  },
+);
 
-test('[AGREE27] what is asked while the leader begins the next epoch is not confirmed and lost', async () => {
-  const { world, ana, bo } = await club('ana');
-  await follow(world.lock(ana, [bo]), ana, bo);
-  ana.signMs = 1000;
-  const confirmed: string[] = [];
-  for (let place = 2; ana.group.view().lockedCharterId === undefined; place++) {
-    const wish = String(place);
-    ana.client.book(wish, { resource: 'hall', places: 99, place }, ({ ok }) => ok && confirmed.push(wish));
-    world.pass(300);
-  }
-  expect(confirmed.length).toBeGreaterThan(5);
-  goOn([ana, bo], ...confirmed);
-});
+test(
+  '[AGREE27] what is asked while the leader begins the next epoch is not confirmed and lost',
+  { tags: 'rest' },
+  async () => {
+    const { world, ana, bo } = await club('ana');
+    await follow(world.lock(ana, [bo]), ana, bo);
+    ana.signMs = 1000;
+    const confirmed: string[] = [];
+    for (let place = 2; ana.group.view().lockedCharterId === undefined; place++) {
+      const wish = String(place);
+      ana.client.book(wish, { resource: 'hall', places: 99, place }, ({ ok }) => ok && confirmed.push(wish));
+      world.pass(300);
+    }
+    expect(confirmed.length).toBeGreaterThan(5);
+    goOn([ana, bo], ...confirmed);
+  },
+);
 
-test('[AGREE28] the decider is removed: the signer begins again, and the unheard is a conflict', async () => {
-  const { world, ana, bo, eli, cy } = await club('eli');
-  const lock = world.lock(ana, [bo, cy]);
-  await follow(lock, ana, bo);
-  book([cy, eli], 'in the old room', 2);
-  goOn([ana, bo]);
-  expect(signerOf(bo)).toBe(ana);
-  book([bo, ana], 'under the lock', 2);
-  await cy.follow(lock);
-  renewed(ana, bo, cy);
-  const conflict = { wish: 'in the old room', resource: 'hall', place: 2, owner: 'under the lock' };
-  expect(cy.group.view().conflicts).toEqual([conflict]);
-});
+test(
+  '[AGREE28] the decider is removed: the signer begins again, and the unheard is a conflict',
+  { tags: 'rest' },
+  async () => {
+    const { world, ana, bo, eli, cy } = await club('eli');
+    const lock = world.lock(ana, [bo, cy]);
+    await follow(lock, ana, bo);
+    book([cy, eli], 'in the old room', 2);
+    goOn([ana, bo]);
+    expect(signerOf(bo)).toBe(ana);
+    book([bo, ana], 'under the lock', 2);
+    await cy.follow(lock);
+    renewed(ana, bo, cy);
+    const conflict = { wish: 'in the old room', resource: 'hall', place: 2, owner: 'under the lock' };
+    expect(cy.group.view().conflicts).toEqual([conflict]);
+  },
+);
 
 test(
   '[AGREE28] a member beside the signer that knows more begins in its place',
@@ -394,7 +414,7 @@ test(
   },
 );
 
-test('[AGREE26] a charter is not said before the disk has it', async () => {
+test('[AGREE26] a charter is not said before the disk has it', { tags: 'rest' }, async () => {
   const { world, ana, bo } = await club('eli');
   const lock = world.lock(ana, [bo]);
   await follow(lock, ana, bo);
@@ -409,22 +429,26 @@ test('[AGREE26] a charter is not said before the disk has it', async () => {
   expect(readSeat(await ana.store.load(), 0)).toMatchObject({ seat: { charter: ana.group.charter } });
 });
 
-test('[AGREE29] a member shows what was confirmed until it has the state; giving up is no conflict', async () => {
-  const { world, ana, bo, cy } = await club('ana');
-  const lock = world.lock(ana, [bo, cy]);
-  await follow(lock, ana, bo);
-  renewed(ana, bo);
-  ana.kill();
-  await cy.follow(lock);
-  world.until(() => cy.group.view().state === 'waiting');
-  expect(cy.group.confirmedBefore).toEqual([{ wish: 'early', resource: 'hall', place: 1 }]);
-  await ana.open();
-  goOn([ana, bo, cy]);
-  expect(cy.group.confirmedBefore).toEqual([]);
-  bo.client.cancel('early', () => undefined);
-  world.until(() => stateOf(cy, 'early') === 'cancelled');
-  expect(cy.group.view().conflicts).toEqual([]);
-});
+test(
+  '[AGREE29] a member shows what was confirmed until it has the state; giving up is no conflict',
+  { tags: 'rest' },
+  async () => {
+    const { world, ana, bo, cy } = await club('ana');
+    const lock = world.lock(ana, [bo, cy]);
+    await follow(lock, ana, bo);
+    renewed(ana, bo);
+    ana.kill();
+    await cy.follow(lock);
+    world.until(() => cy.group.view().state === 'waiting');
+    expect(cy.group.confirmedBefore).toEqual([{ wish: 'early', resource: 'hall', place: 1 }]);
+    await ana.open();
+    goOn([ana, bo, cy]);
+    expect(cy.group.confirmedBefore).toEqual([]);
+    bo.client.cancel('early', () => undefined);
+    world.until(() => stateOf(cy, 'early') === 'cancelled');
+    expect(cy.group.view().conflicts).toEqual([]);
+  },
+);
 
 test(
   '[AGREE27] whatever happens around locks, all end as one group and no booking goes untold',

@@ -101,7 +101,7 @@ describe('[AGREE22] two devices are one person’s when both have signed that', 
     expect(store.read().questions).toHaveLength(2);
   });
 
-  test('any byte that is changed makes it none', () => {
+  test('any byte that is changed makes it none', { tags: 'rest' }, () => {
     const store = new Store();
     store.same(phone, laptop, 1);
     const [version] = [...store.versions.values()] as [Version];

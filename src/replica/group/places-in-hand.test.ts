@@ -25,36 +25,44 @@ function take(world: Groups, tab: Tab): string | undefined {
   return taken.wish;
 }
 
-test('[AGREE21] each device books some ahead and gives them out alone, while the decider is away', async () => {
-  const { world, tabs } = await sellers(2, 40);
-  const [ana, bo] = tabs as [Tab, Tab];
-  world.until(() => tabs.every(tab => tab.client.inHand(raffle) === 3));
-  ana.kill();
-  world.pass(5000);
-  const taken = [take(world, bo), take(world, bo), take(world, bo)];
-  expect(new Set(taken).size).toBe(3);
-  expect(taken.map(wish => bo.client.wish(wish!)?.type)).toEqual(['confirmed', 'confirmed', 'confirmed']);
-  expect(take(world, bo)).toBeUndefined();
-  await ana.open();
-  world.until(() => bo.client.inHand(raffle) === 3);
-  expect(taken.map(wish => ana.client.wish(wish!)?.type)).toEqual(['confirmed', 'confirmed', 'confirmed']);
-});
+test(
+  '[AGREE21] each device books some ahead and gives them out alone, while the decider is away',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs } = await sellers(2, 40);
+    const [ana, bo] = tabs as [Tab, Tab];
+    world.until(() => tabs.every(tab => tab.client.inHand(raffle) === 3));
+    ana.kill();
+    world.pass(5000);
+    const taken = [take(world, bo), take(world, bo), take(world, bo)];
+    expect(new Set(taken).size).toBe(3);
+    expect(taken.map(wish => bo.client.wish(wish!)?.type)).toEqual(['confirmed', 'confirmed', 'confirmed']);
+    expect(take(world, bo)).toBeUndefined();
+    await ana.open();
+    world.until(() => bo.client.inHand(raffle) === 3);
+    expect(taken.map(wish => ana.client.wish(wish!)?.type)).toEqual(['confirmed', 'confirmed', 'confirmed']);
+  },
+);
 
-test('[AGREE21] when few are left all hand back, and nobody books ahead again', async () => {
-  const { world, tabs } = await sellers(3, 60);
-  world.until(() => tabs.every(tab => tab.client.inHand(raffle) === 3));
-  const [ana] = tabs as [Tab];
-  const book = (n: number) =>
-    ana.client.book(`w${n}`, { resource: raffle, places: 60, place: 0 }, () => undefined);
-  for (let n = 0; n < 49; n++) book(n);
-  world.until(() => tabs.every(tab => tab.client.inHand(raffle) === 0));
-  world.pass(10_000);
-  expect(tabs.map(tab => tab.client.inHand(raffle))).toEqual([0, 0, 0]);
-  expect(ana.client.owners(raffle).size).toBe(49);
-  for (let n = 49; n < 60; n++) book(n);
-  world.until(() => ana.client.wish('w59') !== undefined);
-  expect(ana.client.wish('w59')?.type).toBe('confirmed');
-});
+test(
+  '[AGREE21] when few are left all hand back, and nobody books ahead again',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs } = await sellers(3, 60);
+    world.until(() => tabs.every(tab => tab.client.inHand(raffle) === 3));
+    const [ana] = tabs as [Tab];
+    const book = (n: number) =>
+      ana.client.book(`w${n}`, { resource: raffle, places: 60, place: 0 }, () => undefined);
+    for (let n = 0; n < 49; n++) book(n);
+    world.until(() => tabs.every(tab => tab.client.inHand(raffle) === 0));
+    world.pass(10_000);
+    expect(tabs.map(tab => tab.client.inHand(raffle))).toEqual([0, 0, 0]);
+    expect(ana.client.owners(raffle).size).toBe(49);
+    for (let n = 49; n < 60; n++) book(n);
+    world.until(() => ana.client.wish('w59') !== undefined);
+    expect(ana.client.wish('w59')?.type).toBe('confirmed');
+  },
+);
 
 test('[AGREE21] names that were drawn while many places were free do not take the last ones', async () => {
   const { world, tabs, offer } = await sellers(2, 40);
@@ -97,7 +105,7 @@ test('[AGREE21] a disk that refuses gives nothing out; what was taken as a page 
 
 test(
   '[AGREE21] through kills and cuts every place has one owner, and what was given stays given',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     for (let seed = 0; seed < 4; seed++) {
       const random = new SeededRandom(`in hand ${seed}`);

@@ -146,24 +146,28 @@ test(
   },
 );
 
-test('[AGREE14] idle learners without links cost the leader a heartbeat a second, and each other next to nothing', async () => {
-  const world = new Groups();
-  const tabs: Tab[] = [];
-  for (let n = 0; n < 8; n++) tabs.push(await world.add({ isFounder: n === 0 }));
-  world.until(() => tabs.every(tab => decides(tab, 3)));
-  const leader = world.leader!;
-  const [ana, bo] = tabs.filter(tab => !tab.group.votesWithOthers) as [Tab, Tab];
-  world.unlink(ana, leader);
-  world.unlink(ana, bo);
-  world.pass(1000);
-  const senders: string[] = [];
-  world.onSend = (_from, to, bytes) => {
-    if (to === ana) senders.push(relayedIn(bytes)?.from ?? '');
-  };
-  world.pass(10_000);
-  // Ten heartbeats, and a few other messages. A heartbeat in every tick would make forty.
-  expect(senders.filter(id => id === leader.replicaId).length).toBeLessThan(20);
-  expect(senders).not.toContain(bo.replicaId);
-  ana.client.book('far', slot, () => undefined);
-  world.until(() => stateOf(ana, 'far') === 'confirmed');
-});
+test(
+  '[AGREE14] idle learners without links cost the leader a heartbeat a second, and each other next to nothing',
+  { tags: 'rest' },
+  async () => {
+    const world = new Groups();
+    const tabs: Tab[] = [];
+    for (let n = 0; n < 8; n++) tabs.push(await world.add({ isFounder: n === 0 }));
+    world.until(() => tabs.every(tab => decides(tab, 3)));
+    const leader = world.leader!;
+    const [ana, bo] = tabs.filter(tab => !tab.group.votesWithOthers) as [Tab, Tab];
+    world.unlink(ana, leader);
+    world.unlink(ana, bo);
+    world.pass(1000);
+    const senders: string[] = [];
+    world.onSend = (_from, to, bytes) => {
+      if (to === ana) senders.push(relayedIn(bytes)?.from ?? '');
+    };
+    world.pass(10_000);
+    // Ten heartbeats, and a few other messages. A heartbeat in every tick would make forty.
+    expect(senders.filter(id => id === leader.replicaId).length).toBeLessThan(20);
+    expect(senders).not.toContain(bo.replicaId);
+    ana.client.book('far', slot, () => undefined);
+    world.until(() => stateOf(ana, 'far') === 'confirmed');
+  },
+);

@@ -74,7 +74,7 @@ const saidBy = (log: BatchLog, batches: readonly Batch[]) =>
 
 test(
   '[SYNC120] a log says the same of its batches after memory has dropped them, and keeps only the rest',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const { log, batches } = written(3000);
     const before = saidBy(log, batches);

@@ -119,7 +119,7 @@ function played(story: typeof steps extends fc.Arbitrary<infer Steps> ? Steps : 
 describe('what counts', () => {
   test(
     '[LOCK1] [LOCK6] [LOCK7] locks in force, writers and log are those of the plain rules, in any order',
-    { tags: 'rest' },
+    { tags: 'slow' },
     () => {
       const seen = { several: 0, entered: 0, aside: 0, broughtAlong: 0 };
       fc.assert(

@@ -7,7 +7,7 @@ import { batchOf, breaksWithTypists, hunt, idOf, Ring } from '../ring.testing.ts
 import { graftAfterMs, nameAfterMs, Broadcast } from './broadcast.ts';
 
 describe('a tree', () => {
-  test('[SYNC70] after one batch, whatever is pushed comes to each member once', () => {
+  test('[SYNC70] after one batch, whatever is pushed comes to each member once', { tags: 'rest' }, () => {
     for (const seed of [1, 2, 3]) {
       const ring = new Ring(40, seed);
       ring.write(0, 1);

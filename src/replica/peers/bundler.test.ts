@@ -119,7 +119,7 @@ test(
   },
 );
 
-test('[SYNC130] a decision reaches idle learners without waiting for a heartbeat', { tags: 'rest' }, () => {
+test('[SYNC130] a decision reaches idle learners without waiting for a heartbeat', { tags: 'slow' }, () => {
   const { scene, groupOf } = idleGroup();
   const before = groupOf(0).machine!.index;
   const learner = scene.running().find(({ index }) => index % 3 !== 2 && !groupOf(index).votesWithOthers)!;

@@ -205,7 +205,7 @@ describe('a notice', () => {
 
 test(
   '[SYNC100] [SYNC103] each of fourteen sees the carets of all others, and counts all their copies once they rest',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const scene = new Scene({ replicas: 14, seed: 'notices' });
     scene.run(20_000);

@@ -124,37 +124,42 @@ describe.each([
     expect(young.transact(tx => tx.once('outbox:c0/orders/128'))).toMatchObject({ value: true });
   });
 
-  test('[STORE12] its half-finished saga goes on with the same keys, and its stranded reservations are released', async () => {
-    const { world, old, young } = await mixed();
-    const calls = new Set<string>();
-    const drive = ({ version, transactor }: Client) => {
-      const steps = version.tccSteps(['boat', 'cabin'], (name, phase, { id, key, saga }, done) => {
-        calls.add(`${id}: ${phase} ${key.replace(saga.key, name)}`);
-        if (id === 'expired' && phase === 'confirm') done({ type: 'refused', message: 'expired' });
-        else if (id === 'expired' || name === 'boat' || version === current)
-          done({ type: 'done', result: null });
-      });
-      return version.orchestrate(transactor, { name: 'trip', steps, attempts: 2, ttlMs: 2000 });
-    };
-    const statuses = () => String(['half', 'expired'].map(id => sagaIn(machineOf(old), 'trip', id)?.status));
-    const stop = drive(old);
-    old.transact(tx => ['half', 'expired'].forEach(id => released.startSaga(tx, 'trip', id, null)));
-    world.until(() => statuses() === 'running,failed' && calls.has('half: try cabin/1'));
-    stop();
-    calls.clear();
-    drive(young);
-    const key = sagaKey('trip', 'expired');
-    young.transact(tx => tx.putSystem(key, resumed(tx.getSystem(key) as SagaRecord)));
-    world.until(() => statuses() === 'completed,compensated');
-    expect([...calls].sort()).toEqual([
-      'expired: cancel boat/0',
-      'expired: cancel cabin/1',
-      'expired: confirm boat/0',
-      'half: confirm boat/0',
-      'half: confirm cabin/1',
-      'half: try cabin/1',
-    ]);
-  });
+  test(
+    '[STORE12] its half-finished saga goes on with the same keys, and its stranded reservations are released',
+    { tags: 'rest' },
+    async () => {
+      const { world, old, young } = await mixed();
+      const calls = new Set<string>();
+      const drive = ({ version, transactor }: Client) => {
+        const steps = version.tccSteps(['boat', 'cabin'], (name, phase, { id, key, saga }, done) => {
+          calls.add(`${id}: ${phase} ${key.replace(saga.key, name)}`);
+          if (id === 'expired' && phase === 'confirm') done({ type: 'refused', message: 'expired' });
+          else if (id === 'expired' || name === 'boat' || version === current)
+            done({ type: 'done', result: null });
+        });
+        return version.orchestrate(transactor, { name: 'trip', steps, attempts: 2, ttlMs: 2000 });
+      };
+      const statuses = () =>
+        String(['half', 'expired'].map(id => sagaIn(machineOf(old), 'trip', id)?.status));
+      const stop = drive(old);
+      old.transact(tx => ['half', 'expired'].forEach(id => released.startSaga(tx, 'trip', id, null)));
+      world.until(() => statuses() === 'running,failed' && calls.has('half: try cabin/1'));
+      stop();
+      calls.clear();
+      drive(young);
+      const key = sagaKey('trip', 'expired');
+      young.transact(tx => tx.putSystem(key, resumed(tx.getSystem(key) as SagaRecord)));
+      world.until(() => statuses() === 'completed,compensated');
+      expect([...calls].sort()).toEqual([
+        'expired: cancel boat/0',
+        'expired: cancel cabin/1',
+        'expired: confirm boat/0',
+        'half: confirm boat/0',
+        'half: confirm cabin/1',
+        'half: try cabin/1',
+      ]);
+    },
+  );
 });
 
 function aloneWith(run: StepAction) {
@@ -170,22 +175,26 @@ function aloneWith(run: StepAction) {
   return { machine: node.machine, session, transact };
 }
 
-test('[STORE8] a watch of changes and an orchestrator read no keys that have not changed', () => {
-  const { machine, session, transact } = aloneWith((_, done) => done({ type: 'done', result: null }));
-  const notify = vi.fn();
-  watchChanges(session, appRange(''), notify);
-  const add = (id: string) =>
-    transact(tx => {
-      tx.put(id, 1);
-      startSaga(tx, 's', id, null);
-    });
-  for (let n = 0; n < 100; n++) add(String(n));
-  const range = vi.spyOn(machine, 'range');
-  add('last');
-  expect(notify).toHaveBeenLastCalledWith({ changes: [{ key: 'last', value: 1 }], isReset: false });
-  expect(sagaIn(machine, 's', 'last')?.status).toBe('completed');
-  expect(range.mock.results.flatMap(({ value }) => value.items).length).toBeLessThan(10);
-});
+test(
+  '[STORE8] a watch of changes and an orchestrator read no keys that have not changed',
+  { tags: 'rest' },
+  () => {
+    const { machine, session, transact } = aloneWith((_, done) => done({ type: 'done', result: null }));
+    const notify = vi.fn();
+    watchChanges(session, appRange(''), notify);
+    const add = (id: string) =>
+      transact(tx => {
+        tx.put(id, 1);
+        startSaga(tx, 's', id, null);
+      });
+    for (let n = 0; n < 100; n++) add(String(n));
+    const range = vi.spyOn(machine, 'range');
+    add('last');
+    expect(notify).toHaveBeenLastCalledWith({ changes: [{ key: 'last', value: 1 }], isReset: false });
+    expect(sagaIn(machine, 's', 'last')?.status).toBe('completed');
+    expect(range.mock.results.flatMap(({ value }) => value.items).length).toBeLessThan(10);
+  },
+);
 
 test('[STORE14] while the store is full, the answer of a step waits for room', () => {
   const run = vi.fn<StepAction>((_, done) => done({ type: 'done', result: new Uint8Array(60_000) }));

@@ -19,7 +19,7 @@ const takeOver = (tab: Tab): void => tab.run(group => expect(group.recover()).to
 
 test(
   '[STORE7] of two simultaneous takeovers, the one that ends up deciding has the greater tokens',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const winners = new Set<number>();
     for (const pair of [
@@ -93,36 +93,40 @@ test(
   },
 );
 
-test('[STORE5] [STORE8] a takeover undoes what only the decider had, and tokens and watches say so', async () => {
-  const { world, tabs, clients } = await oneDecider();
-  const [ana, bo] = clients;
-  const updates: StoreUpdate[] = [];
-  watchRange(ana.session, appRange(''), (_, update) => updates.push(update));
-  bo.transact(put('kept'));
-  const kept = bo.session.position;
-  world.split(tabs[0]);
-  ana.transact(put('undone'));
-  const undone = ana.session.position;
-  takeOver(tabs[1]);
-  // The new epoch uses the same revisions for other commits.
-  for (const key of ['new', 'newer']) bo.transact(put(key));
-  expect(bo.keys({ after: kept }).ok).toBe(true);
-  expect(bo.keys({ after: undone })).toEqual({ ok: false, reason: 'taken-over' });
-  world.heal();
-  expect(ana.keys({ after: bo.session.position })).toEqual({ ok: true, value: ['kept', 'new', 'newer'] });
-  world.pass(stepMs);
-  expect(
-    updates.map(({ changes, isReset }) => [
-      isReset,
-      ...changes.map(({ key, value }) => `${key} ${JSON.stringify(value)}`),
-    ]),
-  ).toEqual([
-    [true],
-    [false, 'kept true'],
-    [false, 'undone true'],
-    [true, 'new true', 'newer true', 'undone undefined'],
-  ]);
-});
+test(
+  '[STORE5] [STORE8] a takeover undoes what only the decider had, and tokens and watches say so',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs, clients } = await oneDecider();
+    const [ana, bo] = clients;
+    const updates: StoreUpdate[] = [];
+    watchRange(ana.session, appRange(''), (_, update) => updates.push(update));
+    bo.transact(put('kept'));
+    const kept = bo.session.position;
+    world.split(tabs[0]);
+    ana.transact(put('undone'));
+    const undone = ana.session.position;
+    takeOver(tabs[1]);
+    // The new epoch uses the same revisions for other commits.
+    for (const key of ['new', 'newer']) bo.transact(put(key));
+    expect(bo.keys({ after: kept }).ok).toBe(true);
+    expect(bo.keys({ after: undone })).toEqual({ ok: false, reason: 'taken-over' });
+    world.heal();
+    expect(ana.keys({ after: bo.session.position })).toEqual({ ok: true, value: ['kept', 'new', 'newer'] });
+    world.pass(stepMs);
+    expect(
+      updates.map(({ changes, isReset }) => [
+        isReset,
+        ...changes.map(({ key, value }) => `${key} ${JSON.stringify(value)}`),
+      ]),
+    ).toEqual([
+      [true],
+      [false, 'kept true'],
+      [false, 'undone true'],
+      [true, 'new true', 'newer true', 'undone undefined'],
+    ]);
+  },
+);
 
 test('[STORE3] a commit whose answer never comes is in doubt and runs once; one that was never sent is unavailable', async () => {
   const { world, tabs, clients } = await oneDecider();

@@ -132,33 +132,37 @@ describe.each(['sync', 'chain', 'craq'] as const)('%s', mode => {
 });
 
 describe.each(modes)('%s', mode => {
-  test('[PB7] a replica catches up over many pages while writes go on, and gets only what changed', () => {
-    const { cluster, writeOf, chain } = begin(mode);
-    const large = 'x'.repeat(2000);
-    for (let at = 0; at < 900; at++) cluster.begin(1, writeOf(large, `key ${at}`));
-    cluster.wait(1000);
-    cluster.crash(2);
-    cluster.wait(failoverMs);
-    for (let at = 0; at < 900; at += 9) cluster.begin(1, { type: 'delete', key: `key ${at}` });
-    for (let at = 850; at < 950; at++) cluster.begin(1, writeOf(`${large}!`, `key ${at}`));
-    cluster.wait(1000);
-    cluster.sent.length = 0;
-    cluster.restart(2);
-    for (let at = 0; at < 100; at++) {
-      cluster.begin(
-        3,
-        at % 2 === 0 ? writeOf('late', `key ${7 * at}`) : { type: 'delete', key: `key ${7 * at}` },
-      );
-      cluster.wait(3);
-    }
-    cluster.wait(2000);
-    expect(chain()).toEqual(['1 serving', '3 serving', '2 serving']);
-    const contentOf = (at: number) =>
-      Array.from({ length: 950 }, (_, index) => cluster.disk(at).latest(`key ${index}`)?.value?.length);
-    expect(contentOf(2)).toEqual(contentOf(1));
-    const received = cluster.sent.reduce((sum, sent) => sum + (sent.to === 2 ? sent.bytes.length : 0), 0);
-    expect(received).toBeLessThan(150 * large.length);
-  });
+  test(
+    '[PB7] a replica catches up over many pages while writes go on, and gets only what changed',
+    { tags: 'rest' },
+    () => {
+      const { cluster, writeOf, chain } = begin(mode);
+      const large = 'x'.repeat(2000);
+      for (let at = 0; at < 900; at++) cluster.begin(1, writeOf(large, `key ${at}`));
+      cluster.wait(1000);
+      cluster.crash(2);
+      cluster.wait(failoverMs);
+      for (let at = 0; at < 900; at += 9) cluster.begin(1, { type: 'delete', key: `key ${at}` });
+      for (let at = 850; at < 950; at++) cluster.begin(1, writeOf(`${large}!`, `key ${at}`));
+      cluster.wait(1000);
+      cluster.sent.length = 0;
+      cluster.restart(2);
+      for (let at = 0; at < 100; at++) {
+        cluster.begin(
+          3,
+          at % 2 === 0 ? writeOf('late', `key ${7 * at}`) : { type: 'delete', key: `key ${7 * at}` },
+        );
+        cluster.wait(3);
+      }
+      cluster.wait(2000);
+      expect(chain()).toEqual(['1 serving', '3 serving', '2 serving']);
+      const contentOf = (at: number) =>
+        Array.from({ length: 950 }, (_, index) => cluster.disk(at).latest(`key ${index}`)?.value?.length);
+      expect(contentOf(2)).toEqual(contentOf(1));
+      const received = cluster.sent.reduce((sum, sent) => sum + (sent.to === 2 ? sent.bytes.length : 0), 0);
+      expect(received).toBeLessThan(150 * large.length);
+    },
+  );
 
   test('[PB2] after all have failed, only the last that served starts again', () => {
     const { cluster, write, read, chain } = begin(mode);

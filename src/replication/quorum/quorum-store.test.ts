@@ -41,7 +41,7 @@ function begin(setup: Partial<QuorumSetup> = {}) {
   };
 }
 
-test('[QS1] keys spread evenly, and a new member takes keys only for itself', () => {
+test('[QS1] keys spread evenly, and a new member takes keys only for itself', { tags: 'rest' }, () => {
   const [five, six] = [new Ring(membersUpTo(5)), new Ring(membersUpTo(6).reverse())];
   const keys = Array.from({ length: 3000 }, (_, at) => `key ${at}`);
   for (const one of keys)
@@ -227,7 +227,7 @@ test('[QS11] no damaged message makes a member throw', () => {
   expect(read(a).ok).toBe(true);
 });
 
-test('wrong settings and arguments are named at once', () => {
+test('wrong settings and arguments are named at once', { tags: 'rest' }, () => {
   const clock = { monotonicMs: () => 0, wallMs: () => 0 };
   const open = (changes: object) =>
     new QuorumStore(

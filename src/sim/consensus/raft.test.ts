@@ -9,7 +9,7 @@ import { shrinkGroupPlan } from './shrink.ts';
 import { playVisits } from './visits.ts';
 import { waitsOf } from './waits.ts';
 
-test('five groups agree, whatever happens to them', { tags: 'rest' }, () => {
+test('five groups agree, whatever happens to them', { tags: 'slow' }, () => {
   for (let seed = 0; seed < 5; seed++) {
     const { violation, counts } = playGroup(drawGroup(String(seed), 1));
     expect(violation?.message, `seed ${seed}`).toBeUndefined();
@@ -17,7 +17,7 @@ test('five groups agree, whatever happens to them', { tags: 'rest' }, () => {
   }
 });
 
-test('groups that Multi-Paxos orders agree, too', { tags: 'rest' }, () => {
+test('groups that Multi-Paxos orders agree, too', { tags: 'slow' }, () => {
   const engine = playedEngines.find(({ name }) => name === 'multi-paxos');
   for (let seed = 0; seed < 5; seed++) {
     const { violation, counts } = playGroup(drawGroup(String(seed), 1), undefined, engine);
@@ -48,19 +48,23 @@ test(
   },
 );
 
-test('the same seed plays the same world', () => {
+test('the same seed plays the same world', { tags: 'rest' }, () => {
   const hash = (seed: string) => playGroup(drawGroup(seed, 0.6)).hash;
   expect(hash('7')).toBe(hash('7'));
   expect(hash('7')).not.toBe(hash('8'));
 });
 
-test('a snapshot that takes the place of another log is not mistaken for what it replaced', () => {
-  // Seed 163 of an earlier weather: a checker that kept the replaced entries said that another
-  // entry was committed.
-  const earlier = { tickMs: 150, thinkMs: 600 };
-  const { violation } = playGroup({ ...drawGroup('163', 2), ...earlier });
-  expect(violation?.message).toBeUndefined();
-});
+test(
+  'a snapshot that takes the place of another log is not mistaken for what it replaced',
+  { tags: 'rest' },
+  () => {
+    // Seed 163 of an earlier weather: a checker that kept the replaced entries said that another
+    // entry was committed.
+    const earlier = { tickMs: 150, thinkMs: 600 };
+    const { violation } = playGroup({ ...drawGroup('163', 2), ...earlier });
+    expect(violation?.message).toBeUndefined();
+  },
+);
 
 test('the least plan that breaks keeps the fault that breaks it, and no other', () => {
   const plan = drawGroup('3', 5);
@@ -86,7 +90,7 @@ const habitOf = (name: string) => habits.find(habit => habit.name === name)!;
 
 test(
   'people who look in: so many bookings are certain at once, more where places are in hand, and all with an always-on copy',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const soon = (waits: readonly number[]) => waits.filter(ms => ms <= 10_000).length / waits.length;
     const shares = ['visits-couple', 'visits-three', 'visits-club', 'visits-often'].map(name => {
@@ -102,7 +106,7 @@ test(
 
 test(
   'three people who look in for half a day, with the whole protocol: nothing that is checked breaks, and it goes on when all meet',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const { violation, counts } = playVisits('3', habitOf('visits-three'), 720);
     expect(violation?.message).toBeUndefined();

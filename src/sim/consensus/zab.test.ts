@@ -4,7 +4,7 @@ import { playedEngines } from './engines.ts';
 import { drawGroup } from './plan.ts';
 import { playGroup } from './play.ts';
 
-test('five groups that Zab orders agree, whatever happens to them', { tags: 'rest' }, () => {
+test('five groups that Zab orders agree, whatever happens to them', { tags: 'slow' }, () => {
   const zab = playedEngines.find(({ name }) => name === 'zab');
   for (let seed = 0; seed < 5; seed++) {
     const { violation, counts } = playGroup(drawGroup(String(seed), 1), undefined, zab);
@@ -36,7 +36,7 @@ test(
 
 test(
   'a leader that was killed before its disk had what it sent leaves its followers ahead of it',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     const zab = playedEngines.find(({ name }) => name === 'zab');
     const { violation } = playGroup(drawGroup('500377', 10), undefined, zab);

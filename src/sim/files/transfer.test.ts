@@ -33,7 +33,7 @@ describe('pacing', () => {
 
   test(
     '10 MB reach four devices over uplinks of 1 Mbit/s in 0.35 of the time of four uploads',
-    { tags: 'rest' },
+    { tags: 'slow' },
     async ({ annotate }) => {
       const size = 10e6;
       let uploaded = 0;
@@ -55,23 +55,25 @@ describe('pacing', () => {
     },
   );
 
-  test('on a line of 1 Mbit/s nothing waits 600 ms behind a transfer, even of several files', async ({
-    annotate,
-  }) => {
-    const { files, world, device, pass, holders } = worldOf(2, {
-      ...everywhere,
-      uplinkBytesPerS: () => megabit,
-    });
-    const ids = [2e6, 1e6, 3e5].map(size => files.add(device(0), size));
-    let waitMs = 0;
-    for (let step = 0; step < 3000; step++) {
-      pass(10);
-      waitMs = Math.max(waitMs, (device(0).process?.uplinkFreeMs ?? 0) - world.nowMs);
-    }
-    await annotate(`${waitMs.toFixed(0)} ms at most`);
-    expect(ids.map(id => holders(id).length)).toEqual([2, 2, 2]);
-    expect(waitMs).toBeLessThan(600);
-  });
+  test(
+    'on a line of 1 Mbit/s nothing waits 600 ms behind a transfer, even of several files',
+    { tags: 'rest' },
+    async ({ annotate }) => {
+      const { files, world, device, pass, holders } = worldOf(2, {
+        ...everywhere,
+        uplinkBytesPerS: () => megabit,
+      });
+      const ids = [2e6, 1e6, 3e5].map(size => files.add(device(0), size));
+      let waitMs = 0;
+      for (let step = 0; step < 3000; step++) {
+        pass(10);
+        waitMs = Math.max(waitMs, (device(0).process?.uplinkFreeMs ?? 0) - world.nowMs);
+      }
+      await annotate(`${waitMs.toFixed(0)} ms at most`);
+      expect(ids.map(id => holders(id).length)).toEqual([2, 2, 2]);
+      expect(waitMs).toBeLessThan(600);
+    },
+  );
 
   test('the window grows to fill a fast line with a long round trip', { tags: 'rest' }, () => {
     const { files, world, device, msUntil } = worldOf(2, {
@@ -96,20 +98,24 @@ describe('pacing', () => {
     expect(holders(id)).toEqual([0, 1, 2, 3, 4].filter(index => index !== middle));
   });
 
-  test('a relay carries 128 KiB/s, and only files that have one copy or were opened', () => {
-    const { files, world, device, node, pass, holders, msUntil } = worldOf(3, {
-      ...everywhere,
-      isRelayed: true,
-    });
-    world.crash(device(2));
-    const id = files.add(device(0), 20 * 128 * 1024);
-    expect(msUntil(id, 2) / 1000).toBeCloseTo(20, -0.6);
-    world.start(device(2));
-    pass(60_000);
-    expect(holders(id)).toEqual([0, 1]);
-    node(2).fetch(id, 20 * 128 * 1024, () => undefined);
-    expect(msUntil(id, 3)).toBeLessThan(25_000);
-  });
+  test(
+    'a relay carries 128 KiB/s, and only files that have one copy or were opened',
+    { tags: 'rest' },
+    () => {
+      const { files, world, device, node, pass, holders, msUntil } = worldOf(3, {
+        ...everywhere,
+        isRelayed: true,
+      });
+      world.crash(device(2));
+      const id = files.add(device(0), 20 * 128 * 1024);
+      expect(msUntil(id, 2) / 1000).toBeCloseTo(20, -0.6);
+      world.start(device(2));
+      pass(60_000);
+      expect(holders(id)).toEqual([0, 1]);
+      node(2).fetch(id, 20 * 128 * 1024, () => undefined);
+      expect(msUntil(id, 3)).toBeLessThan(25_000);
+    },
+  );
 });
 
 describe('copies', () => {

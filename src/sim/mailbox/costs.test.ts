@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { idleHour, linkedMembers, openingAfterLocks, pastWriters, waitingMs } from './costs.ts';
 
-test('[MAIL24] an idle tab does not pay for past writers', { tags: 'rest' }, async () => {
+test('[MAIL24] an idle tab does not pay for past writers', { tags: 'slow' }, async () => {
   expect((await idleHour(20)).bytes).toBeLessThan(30_000);
 });
 
@@ -10,17 +10,25 @@ test('[MAIL7] a writer of ten notes leaves one part', async () => {
   expect(await pastWriters(3)).toEqual({ stored: 3, parts: 4 });
 });
 
-test('[MAIL10] opening again checks a sample of the old locks, and sends none', async () => {
-  const { requests, bytes } = await openingAfterLocks(8);
-  expect(requests).toBeLessThanOrEqual(6);
-  expect(bytes).toBeLessThan(2000);
-});
+test(
+  '[MAIL10] opening again checks a sample of the old locks, and sends none',
+  { tags: 'rest' },
+  async () => {
+    const { requests, bytes } = await openingAfterLocks(8);
+    expect(requests).toBeLessThanOrEqual(6);
+    expect(bytes).toBeLessThan(2000);
+  },
+);
 
-test('[MAIL26] linked members do not download each other’s edits', async () => {
+test('[MAIL26] linked members do not download each other’s edits', { tags: 'rest' }, async () => {
   expect((await linkedMembers(4)).partBytes).toBe(0);
 });
 
-test('[MAIL25] a new part is announced, and without a socket it is polled for', async () => {
-  expect(await waitingMs(true)).toBeLessThan(1000);
-  expect(await waitingMs(false)).toBeLessThan(16_000);
-});
+test(
+  '[MAIL25] a new part is announced, and without a socket it is polled for',
+  { tags: 'rest' },
+  async () => {
+    expect(await waitingMs(true)).toBeLessThan(1000);
+    expect(await waitingMs(false)).toBeLessThan(16_000);
+  },
+);

@@ -24,21 +24,25 @@ function two(faults: readonly Fault[]): Plan {
   };
 }
 
-test('[SYNC14] a record that rotted into another well-formed batch shut out the true one', () => {
-  const rot = Array.from({ length: 12 }, (_, n) => ({
-    atMs: 6000 + 100 * n,
-    forMs: 0,
-    draw: n,
-    // One bit, anywhere from the frontier to the letters that were typed: most of these still
-    // decode.
-    harm: { type: 'corrupt', device: 1, record: 3 + n, at: 70 + 11 * n, flip: 1 } as const,
-  }));
-  const crash: Fault = { atMs: 8000, forMs: 500, draw: 1, harm: { type: 'crash', node: 1 } };
-  const { violation, counts } = play(two([...rot, crash]));
-  expect(violation).toBeUndefined();
-  expect(counts.faults).toBeGreaterThan(3);
-  expect(counts.restarts).toBe(1);
-});
+test(
+  '[SYNC14] a record that rotted into another well-formed batch shut out the true one',
+  { tags: 'rest' },
+  () => {
+    const rot = Array.from({ length: 12 }, (_, n) => ({
+      atMs: 6000 + 100 * n,
+      forMs: 0,
+      draw: n,
+      // One bit, anywhere from the frontier to the letters that were typed: most of these still
+      // decode.
+      harm: { type: 'corrupt', device: 1, record: 3 + n, at: 70 + 11 * n, flip: 1 } as const,
+    }));
+    const crash: Fault = { atMs: 8000, forMs: 500, draw: 1, harm: { type: 'crash', node: 1 } };
+    const { violation, counts } = play(two([...rot, crash]));
+    expect(violation).toBeUndefined();
+    expect(counts.faults).toBeGreaterThan(3);
+    expect(counts.restarts).toBe(1);
+  },
+);
 
 test(
   '[SYNC31] a copy of a profile wrote the next batch of our log while we were typing ours, and the page fell over',

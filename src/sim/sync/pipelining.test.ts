@@ -61,7 +61,7 @@ test.each(
   ['sync', 'busy', 'crash-recovery'].flatMap(name => ['1', '2', '3'].map(seed => [name, seed] as const)),
 )(
   '[SYNC132] every invariant holds with pipelined commits on slow disks: %s %s',
-  { tags: 'rest' },
+  { tags: 'slow' },
   (name, seed) => {
     const plan = scenarioOf(name)!.plan(seed, 0.5);
     const { violation } = play({ ...plan, disk: { ...plan.disk, strictMs: 90 } }, { pipelines: true });

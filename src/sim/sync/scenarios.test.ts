@@ -12,7 +12,7 @@ const planOf = (name: string, seed: string, minutes = 0.5) => {
 const LONG = new Set(['many-logs', 'busy', 'class']);
 
 for (const { name, invariant } of scenarios)
-  test(`${name}: ${invariant}`, { tags: LONG.has(name) ? 'rest' : [] }, () => {
+  test(`${name}: ${invariant}`, { tags: LONG.has(name) ? 'slow' : 'rest' }, () => {
     const { violation, counts } = play(planOf(name, 'named'));
     if (violation !== undefined) throw violation;
     for (const count of [counts.edits, counts.messages, counts.merges, counts.commits])
@@ -20,7 +20,7 @@ for (const { name, invariant } of scenarios)
   });
 
 describe('faults happen', () => {
-  test('processes crash and come back in crash-recovery', () => {
+  test('processes crash and come back in crash-recovery', { tags: 'rest' }, () => {
     const { counts } = play(planOf('crash-recovery', '1', 1));
     expect(counts.crashes).toBeGreaterThan(5);
     expect(counts.restarts).toBeGreaterThan(5);

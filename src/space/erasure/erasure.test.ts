@@ -38,44 +38,40 @@ async function expectErased(text: string, ...members: Member[]): Promise<void> {
     ]);
 }
 
-test(
-  '[ERASE3] [ERASE6] [ERASE10] through the mailbox alone, all move, and what was written away is merged',
-  { tags: 'rest' },
-  () =>
-    inClub(async ({ ana, bo, eli }, world) => {
-      await leak(world, ana, bo, eli);
-      expect([await diskOf(bo), mailboxesOf(world)].map(all => all.includes(secret))).toEqual([true, true]);
-      await bo.visit();
-      bo.runtime.setOnline(false);
-      bo.page.write([{ from: 5, to: 5, insert: 'inside' }]);
-      await bo.runtime.close();
-      expect(await erase(ana)).toEqual({ ok: true });
-      await expectErased('#ab', ana);
-      expect(unmoved(ana)?.toSorted()).toEqual([bo, eli].map(idOf).sort());
-      const links = [ana.runtime.locks.link('read'), ana.runtime.locks.link('edit')];
-      await ana.runtime.close();
-      const guests = links.map((link, at) => new Member(world, `Guest ${String(at)}`, link));
-      for (const member of [bo, ...guests, ana]) await visit(world, member);
-      expect(unmoved(ana)).toEqual([idOf(eli)]);
+test('[ERASE3] [ERASE6] [ERASE10] through the mailbox alone, all move, and what was written away is merged', () =>
+  inClub(async ({ ana, bo, eli }, world) => {
+    await leak(world, ana, bo, eli);
+    expect([await diskOf(bo), mailboxesOf(world)].map(all => all.includes(secret))).toEqual([true, true]);
+    await bo.visit();
+    bo.runtime.setOnline(false);
+    bo.page.write([{ from: 5, to: 5, insert: 'inside' }]);
+    await bo.runtime.close();
+    expect(await erase(ana)).toEqual({ ok: true });
+    await expectErased('#ab', ana);
+    expect(unmoved(ana)?.toSorted()).toEqual([bo, eli].map(idOf).sort());
+    const links = [ana.runtime.locks.link('read'), ana.runtime.locks.link('edit')];
+    await ana.runtime.close();
+    const guests = links.map((link, at) => new Member(world, `Guest ${String(at)}`, link));
+    for (const member of [bo, ...guests, ana]) await visit(world, member);
+    expect(unmoved(ana)).toEqual([idOf(eli)]);
 
-      // A member who has not moved keeps her name, and stays through a later lock.
-      await ana.visit();
-      const names = new NamesService(ana.runtime);
-      await world.sleep(5000);
-      expect(names.names.get(idOf(eli))?.name).toBe('Eli');
-      await ana.runtime.locks.lock({
-        name: 'Ana',
-        stay: (await ana.runtime.locks.candidates()).map(({ deviceId }) => deviceId),
-      });
-      for (const member of [ana, eli]) await visit(world, member);
-      await expectErased('#ainsideb', ana, bo, eli, ...guests);
-      expect(mailboxesOf(world)).not.toContain(secret);
+    // A member who has not moved keeps her name, and stays through a later lock.
+    await ana.visit();
+    const names = new NamesService(ana.runtime);
+    await world.sleep(5000);
+    expect(names.names.get(idOf(eli))?.name).toBe('Eli');
+    await ana.runtime.locks.lock({
+      name: 'Ana',
+      stay: (await ana.runtime.locks.candidates()).map(({ deviceId }) => deviceId),
+    });
+    for (const member of [ana, eli]) await visit(world, member);
+    await expectErased('#ainsideb', ana, bo, eli, ...guests);
+    expect(mailboxesOf(world)).not.toContain(secret);
 
-      const [{ replica }, id] = [eli.runtime, firstPageIdOf(nobleCrypto, eli.runtime.spaceId)];
-      const timeline = new TextTimeline(replica.text(id), id, replica);
-      expect(timeline.moments().map((_, at) => timeline.textAt(at + 1))).toEqual(['#ab', '#ainsideb']);
-    }),
-);
+    const [{ replica }, id] = [eli.runtime, firstPageIdOf(nobleCrypto, eli.runtime.spaceId)];
+    const timeline = new TextTimeline(replica.text(id), id, replica);
+    expect(timeline.moments().map((_, at) => timeline.textAt(at + 1))).toEqual(['#ab', '#ainsideb']);
+  }));
 
 test(
   '[ERASE5] [ERASE10] without a base, a device keeps its log and its parts, and can write',
@@ -142,7 +138,7 @@ test.each(faults)(
   },
 );
 
-test('[ERASE6] what is typed during a move never leaves the page', { tags: 'rest' }, () =>
+test('[ERASE6] what is typed during a move never leaves the page', { tags: 'slow' }, () =>
   inClub(async ({ ana, bo }, world) => {
     await leak(world, ana, bo);
     await bo.visit();
@@ -208,7 +204,7 @@ test('[ERASE6] what a copy of a profile wrote under the same ids becomes a page'
 
 test.each([false, true])(
   '[ERASE7] two erasures at once end in one, without either word (after a lock: %s)',
-  { tags: 'rest' },
+  { tags: 'slow' },
   hasLock =>
     inClub(async ({ ana, bo, eli }, world) => {
       if (hasLock) await ana.runtime.locks.lock({ name: 'Ana', stay: [bo, eli].map(idOf) });

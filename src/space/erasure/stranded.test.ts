@@ -72,7 +72,7 @@ class Scene {
 }
 
 function story(name: string, run: (scene: Scene) => Promise<void>) {
-  test(`[ERASE12] ${name}`, () => {
+  test(`[ERASE12] ${name}`, { tags: 'rest' }, () => {
     const scene = new Scene();
     return scene.world.run(() => run(scene));
   });
@@ -155,21 +155,25 @@ for (const away of ['', 'away'])
     },
   );
 
-test('[READ1] a member that has heard of an erasure does not read the erased history into memory', () => {
-  const scene = new Scene();
-  const { ana, bo, world } = scene;
-  return world.run(async () => {
-    await ana.open();
-    bo.invite(ana.runtime.locks.shareLink());
-    const { driver } = await bo.open();
-    await scene.type(ana, 'a'.repeat(150));
-    const answers = new Set<boolean>();
-    driver.subscribe(() => {
-      const { replica } = driver;
-      if (replica.gate?.isBehind && replica.delivered.heldFrom) answers.add(replica.readFurther());
+test(
+  '[READ1] a member that has heard of an erasure does not read the erased history into memory',
+  { tags: 'rest' },
+  () => {
+    const scene = new Scene();
+    const { ana, bo, world } = scene;
+    return world.run(async () => {
+      await ana.open();
+      bo.invite(ana.runtime.locks.shareLink());
+      const { driver } = await bo.open();
+      await scene.type(ana, 'a'.repeat(150));
+      const answers = new Set<boolean>();
+      driver.subscribe(() => {
+        const { replica } = driver;
+        if (replica.gate?.isBehind && replica.delivered.heldFrom) answers.add(replica.readFurther());
+      });
+      await ana.runtime.locks.eraseHistory('Ana');
+      await world.sleep(12_000);
+      expect([...answers]).toEqual([false]);
     });
-    await ana.runtime.locks.eraseHistory('Ana');
-    await world.sleep(12_000);
-    expect([...answers]).toEqual([false]);
-  });
-});
+  },
+);

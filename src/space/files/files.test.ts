@@ -22,7 +22,7 @@ async function folderOfFiles(device: string): Promise<string> {
   return join(folder, (await readdir(folder))[0] ?? '');
 }
 
-test('the manual shows the example as it is, and it runs', { tags: 'rest' }, async () => {
+test('the manual shows the example as it is, and it runs', { tags: 'slow' }, async () => {
   const example = await readFile(join(root, 'examples/files.ts'), 'utf8');
   expect(await readFile(join(root, 'docs/library-files.md'), 'utf8')).toContain(example);
   expect(await runExample('files.ts', ...signaling())).toBe('The boat is ours in May.\n');

@@ -17,7 +17,7 @@ const typed = 'a'.repeat(200);
 
 /** Ana has typed 200 keys alone. */
 function story(name: string, run: (scene: Scene, ana: VirtualDevice) => Promise<void>): void {
-  test(name, { timeout: 120_000 }, () => {
+  test(name, { tags: 'rest', timeout: 120_000 }, () => {
     const scene = new Scene();
     scene.world.longLogBatches = 16;
     return scene.world.run(async () => {

@@ -74,7 +74,7 @@ class Program {
 
 test(
   '[LOCK17] [LOCK8] links of each kind: the first stays good, a reader reads, and a new lock ends them all',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const ana = await Program.start('Ana');
     ana.write('Before. ');
@@ -207,7 +207,7 @@ test(
 
 test(
   'a device that has missed more locks than there are open rooms needs no new link; a removed one remembers',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const ana = await Program.start('Ana');
     const [cy, eli] = [await Program.start('Cy', ana.link), await Program.start('Eli', ana.link)];

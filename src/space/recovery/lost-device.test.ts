@@ -56,7 +56,7 @@ test(
 
 test(
   '[LOCK32] [LOCK40] a lost device learns nothing new, speaks through no other device, and can be added again',
-  rest,
+  { tags: 'slow' },
   story(async ({ world, ana, code }) => {
     const phone = await paired(world, ana);
     const tablet = await paired(world, ana);
@@ -93,6 +93,7 @@ test(
 
 test(
   '[LOCK34] [MAIL23] a member cannot register, end or redirect another’s code, or fill its index',
+  rest,
   story(async ({ ana, bo, code }) => {
     await ana.openAll();
     await ana.remove(clubOn(ana), []);
@@ -181,6 +182,7 @@ test.each([false, true])(
 
 test(
   '[LOCK38] the owner’s offer counts although the mailbox lists the thief’s lock before it',
+  rest,
   story(async scene => {
     const { world, ana, bo } = scene;
     const next = await reported(scene);
@@ -395,6 +397,7 @@ test(
 
 test(
   '[LOCK42] two copies that go on alone each learn of the other, until one opens the other’s link',
+  rest,
   story(async ({ world, ana, code }) => {
     await ana.openAll();
     refuse(world, ({ isLock }) => !isLock);

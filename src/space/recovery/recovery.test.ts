@@ -40,7 +40,7 @@ async function printCode(
 
 test.each([false, true])(
   '[LOCK25] an admin’s lock is followed unasked (after an earlier lock: %s)',
-  { tags: 'rest' },
+  { tags: 'slow' },
   hasLock =>
     inClub(async ({ ana, bo, eli }, world) => {
       ana.acceptsOffers = false;
@@ -93,7 +93,7 @@ test.each(
   [false, true].flatMap(hasLock => ['', 'Eli', 'Dev', 'Eli Dev'].map(admins => [hasLock, admins] as const)),
 )(
   '[LOCK27] [LOCK28] two admins remove while apart, and both removals hold (locked: %s; also admins: %s)',
-  { tags: 'rest' },
+  { tags: 'slow' },
   (hasLock, admins) =>
     inClub(async ({ ana, bo, eli }, world) => {
       const [cy, dev] = ['Cy', 'Dev'].map(name => new Member(world, name, ana.runtime.locks.shareLink())) as [
@@ -168,7 +168,6 @@ test(
 
 test.each(['the mailbox', 'a member'])(
   '[LOCK31] five locks later, a code brings the founder back from %s',
-  { tags: 'rest' },
   source =>
     inClub(async ({ ana, bo, eli }, world) => {
       const code = await printCode(world, ana);
@@ -189,7 +188,7 @@ test.each(['the mailbox', 'a member'])(
     }),
 );
 
-test('[LOCK31] a space has not arrived if its only source leaves in the middle', { tags: 'rest' }, () =>
+test('[LOCK31] a space has not arrived if its only source leaves in the middle', { tags: 'slow' }, () =>
   inClub(async ({ ana }, world) => {
     const code = await printCode(world, ana);
     const laptop = new Member(world, 'Laptop', await linkBy(world, code, ana));

@@ -11,6 +11,7 @@ const codeOn = ({ person }: Browser) => person.record.current?.key;
 
 test(
   '[LOCK32] a device that was away takes the code that a recovered device has made meanwhile',
+  rest,
   story(async ({ world, ana }) => {
     await ana.makeCode();
     const third = await ana.makeCode();
@@ -24,6 +25,7 @@ test(
 
 test(
   '[LOCK32] [LOCK40] a loss counts on a device that knows the reporter only through the lost device',
+  rest,
   story(async scene => {
     const { world, ana } = scene;
     const tablet = await paired(world, ana);
@@ -44,7 +46,7 @@ test(
 
 test(
   '[LOCK32] a loss does not bring back a code that the lost device had replaced',
-  rest,
+  { tags: 'slow' },
   story(async scene => {
     const { world, ana } = scene;
     const tablet = await paired(world, ana);
@@ -65,7 +67,7 @@ test(
 
 test.each(['before', 'after'])(
   '[LOCK33] [LOCK40] denying a thief’s code %s accepting the offer joins the recovered device',
-  rest,
+  { tags: 'slow' },
   when =>
     story(async ({ world, ana, bo, code }) => {
       const tablet = await paired(world, ana);
@@ -96,6 +98,7 @@ test.each(['before', 'after'])(
 
 test(
   '[LOCK33] a thief’s code that the reporter never saw ends once the person confirms their own',
+  rest,
   story(async ({ world, ana }) => {
     const phone = await paired(world, ana);
     const tablet = await paired(world, ana);

@@ -169,13 +169,13 @@ async function visits({ ana, bo, cy, world }: Club): Promise<string> {
   return toHex(ana.runtime.replica.fingerprint());
 }
 
-test('a seed repeats exactly, so nothing reaches the world past the platform', { tags: 'rest' }, async () => {
+test('a seed repeats exactly, so nothing reaches the world past the platform', { tags: 'slow' }, async () => {
   expect(await inClub(visits, 7)).toBe(await inClub(visits, 7));
 });
 
 test.for([1, 2, 3])(
   'crashes, closes and key changes lose nothing that was promised (seed %i)',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async seed => {
     await inClub(visits, seed);
   },

@@ -97,44 +97,52 @@ test(
     }),
 );
 
-test('[AGREE34] bookings go on after the removal of a device whose takeover only the decider has seen', () =>
-  inClub(async ({ ana, bo, eli }, world) => {
-    addSheet(ana);
-    await ana.runtime.close();
-    await takeOver(world, bo);
-    await visit(world, ana);
-    await bo.runtime.close();
-    await visit(world, eli);
-    world.host.isDown = true;
-    await takeOver(world, eli);
-    await visit(world, bo);
-    await eli.crash();
-    world.host.isDown = false;
-    await ana.visit();
-    await keepOnly(world, ana, bo);
-    await ana.runtime.close();
-    await visit(world, bo);
-    expect((await book(world, ana, 1))()).toBe('confirmed');
-  }));
+test(
+  '[AGREE34] bookings go on after the removal of a device whose takeover only the decider has seen',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo, eli }, world) => {
+      addSheet(ana);
+      await ana.runtime.close();
+      await takeOver(world, bo);
+      await visit(world, ana);
+      await bo.runtime.close();
+      await visit(world, eli);
+      world.host.isDown = true;
+      await takeOver(world, eli);
+      await visit(world, bo);
+      await eli.crash();
+      world.host.isDown = false;
+      await ana.visit();
+      await keepOnly(world, ana, bo);
+      await ana.runtime.close();
+      await visit(world, bo);
+      expect((await book(world, ana, 1))()).toBe('confirmed');
+    }),
+);
 
-test('[AGREE33] a decider stops at a takeover although the founder has been replaced twice since', () =>
-  inClub(async ({ ana, bo, eli }, world) => {
-    const lock = async (member: Member): Promise<void> => {
-      await member.visit();
-      await world.sleep(5000);
-      await keepOnly(world, member, ana, bo, eli);
-    };
-    addSheet(ana);
-    await lock(ana);
-    await visit(world, ana);
-    await lock(bo);
-    await takeOver(world, bo);
-    await bo.runtime.close();
-    await lock(eli);
-    await eli.runtime.close();
-    await visit(world, ana);
-    expect((await book(world, ana, 1))()).toBeUndefined();
-  }));
+test(
+  '[AGREE33] a decider stops at a takeover although the founder has been replaced twice since',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo, eli }, world) => {
+      const lock = async (member: Member): Promise<void> => {
+        await member.visit();
+        await world.sleep(5000);
+        await keepOnly(world, member, ana, bo, eli);
+      };
+      addSheet(ana);
+      await lock(ana);
+      await visit(world, ana);
+      await lock(bo);
+      await takeOver(world, bo);
+      await bo.runtime.close();
+      await lock(eli);
+      await eli.runtime.close();
+      await visit(world, ana);
+      expect((await book(world, ana, 1))()).toBeUndefined();
+    }),
+);
 
 test('[AGREE22] two devices become one person through the mailbox, without the decider', () =>
   inClub(async ({ ana, bo, eli }, world) => {

@@ -22,28 +22,33 @@ const put = ({ group }: Tab, value: number) =>
   new Promise(done => group.client.put('key', Uint8Array.of(value), done));
 const get = ({ group }: Tab) => new Promise(done => group.client.get('key', done));
 
-test('[AGREE35] a tab that answers keeps the first seat', () =>
+test('[AGREE35] a tab that answers keeps the first seat', { tags: 'rest' }, () =>
   inBrowser(async (first, open) => {
     const second = await open();
     expect([first.group.seat, second.group.seat, first.browser.locks.thefts]).toEqual([0, 1, 0]);
-  }));
+  }),
+);
 
-test('[AGREE36] [AGREE37] [AGREE38] a tab that thaws answers no stale read, keeps its edit, and takes a free seat', () =>
-  inBrowser(async (first, open, world) => {
-    await put(first, 1);
-    first.write('<1>');
-    first.freezer.freeze();
-    const second = await open();
-    expect(await put(second, 2)).toMatchObject({ ok: true });
-    await second.runtime.close();
-    const third = await open();
-    expect([third.runtime.platform.disk.slot, third.group.seat]).toEqual([1, 0]);
-    first.freezer.thaw();
-    expect(await get(first)).toEqual({ ok: false, reason: 'in-doubt' });
-    await world.sleep(15_000);
-    expect([first.group.seat, third.page.text()]).toEqual([2, '<1>']);
-    expect(await get(first)).toMatchObject({ ok: true, value: { value: Uint8Array.of(2) } });
-  }));
+test(
+  '[AGREE36] [AGREE37] [AGREE38] a tab that thaws answers no stale read, keeps its edit, and takes a free seat',
+  { tags: 'rest' },
+  () =>
+    inBrowser(async (first, open, world) => {
+      await put(first, 1);
+      first.write('<1>');
+      first.freezer.freeze();
+      const second = await open();
+      expect(await put(second, 2)).toMatchObject({ ok: true });
+      await second.runtime.close();
+      const third = await open();
+      expect([third.runtime.platform.disk.slot, third.group.seat]).toEqual([1, 0]);
+      first.freezer.thaw();
+      expect(await get(first)).toEqual({ ok: false, reason: 'in-doubt' });
+      await world.sleep(15_000);
+      expect([first.group.seat, third.page.text()]).toEqual([2, '<1>']);
+      expect(await get(first)).toMatchObject({ ok: true, value: { value: Uint8Array.of(2) } });
+    }),
+);
 
 test('[AGREE37] a tab that was only asleep answers once it has checked', () =>
   inBrowser(async (first, _open, world) => {

@@ -30,7 +30,7 @@ test.each([0, 200])(
     }),
 );
 
-test('[MAIL10] a lock ends the old link also in a mailbox that was switched off', () =>
+test('[MAIL10] a lock ends the old link also in a mailbox that was switched off', { tags: 'rest' }, () =>
   inClub(async ({ ana, bo }, world) => {
     const guest = new Member(world, 'Guest', ana.runtime.locks.shareLink());
     ana.mailbox.setOn(false);
@@ -40,9 +40,10 @@ test('[MAIL10] a lock ends the old link also in a mailbox that was switched off'
     await ana.runtime.close();
     await visit(world, guest);
     expect(guest.page.text()).toBe('');
-  }));
+  }),
+);
 
-test('nothing is promised about a removal while the host does not answer', () =>
+test('nothing is promised about a removal while the host does not answer', { tags: 'rest' }, () =>
   inClub(async ({ ana, bo }, world) => {
     world.host.isDown = true;
     await ana.runtime.locks.candidates();
@@ -52,66 +53,80 @@ test('nothing is promised about a removal while the host does not answer', () =>
     world.host.isDown = false;
     await ana.mailbox.sync();
     expect(ana.promises).toEqual({ isLockHandedOver: true, canClose: true, areGuestsKnown: true });
-  }));
+  }),
+);
 
-test('[MAIL13] the others learn that a full mailbox lacks changes, until these arrive', () =>
-  inClub(async ({ ana, bo }, world) => {
-    world.host.limits.mailboxMegabytes = 0;
-    const refused = 'refused'.repeat(1000);
-    await visit(world, ana, refused);
-    await bo.visit();
-    expect(await bo.mailbox.sync()).toMatchObject({ isIncomplete: true });
-    expect(bo.promises.canClose).toBe(false);
-    await bo.runtime.close();
-    world.host.limits.mailboxMegabytes = 1;
-    await visit(world, ana);
-    await bo.visit();
-    await bo.mailbox.sync();
-    expect([bo.page.text(), bo.promises.canClose]).toEqual([`#${refused}`, true]);
-  }));
+test(
+  '[MAIL13] the others learn that a full mailbox lacks changes, until these arrive',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo }, world) => {
+      world.host.limits.mailboxMegabytes = 0;
+      const refused = 'refused'.repeat(1000);
+      await visit(world, ana, refused);
+      await bo.visit();
+      expect(await bo.mailbox.sync()).toMatchObject({ isIncomplete: true });
+      expect(bo.promises.canClose).toBe(false);
+      await bo.runtime.close();
+      world.host.limits.mailboxMegabytes = 1;
+      await visit(world, ana);
+      await bo.visit();
+      await bo.mailbox.sync();
+      expect([bo.page.text(), bo.promises.canClose]).toEqual([`#${refused}`, true]);
+    }),
+);
 
-test('[MAIL13] a device that has the new key, but not what the lock builds on, promises guests nothing', () =>
-  inClub(async ({ ana, bo }, world) => {
-    const earlier = ana.mailboxName;
-    world.host.isDown = true;
-    ana.append('unsent');
-    await keepOnly(world, ana, bo);
-    world.host.isDown = false;
-    await ana.mailbox.sync();
-    await ana.runtime.close();
-    for (const name of world.host.folder.keys()) if (name !== earlier) world.host.folder.delete(name);
-    await bo.visit();
-    await world.sleep(10_000);
-    expect([bo.mailboxName, bo.page.text()]).toEqual([ana.mailboxName, '#']);
-    expect(await bo.mailbox.sync()).toMatchObject({ isIncomplete: true });
-    expect(bo.promises.canClose).toBe(false);
-  }));
+test(
+  '[MAIL13] a device that has the new key, but not what the lock builds on, promises guests nothing',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo }, world) => {
+      const earlier = ana.mailboxName;
+      world.host.isDown = true;
+      ana.append('unsent');
+      await keepOnly(world, ana, bo);
+      world.host.isDown = false;
+      await ana.mailbox.sync();
+      await ana.runtime.close();
+      for (const name of world.host.folder.keys()) if (name !== earlier) world.host.folder.delete(name);
+      await bo.visit();
+      await world.sleep(10_000);
+      expect([bo.mailboxName, bo.page.text()]).toEqual([ana.mailboxName, '#']);
+      expect(await bo.mailbox.sync()).toMatchObject({ isIncomplete: true });
+      expect(bo.promises.canClose).toBe(false);
+    }),
+);
 
-test('[MAIL14] a device does not empty a mailbox that others use', () =>
+test('[MAIL14] a device does not empty a mailbox that others use', { tags: 'rest' }, () =>
   inClub(async ({ ana }, world) => {
     const before = world.host.partsOf(ana.mailboxName);
     expect(await ana.mailbox.withdraw()).toBe(false);
     expect(world.host.partsOf(ana.mailboxName)).toEqual(expect.arrayContaining(before));
-  }));
+  }),
+);
 
-test('[LOCK22] a device that knows of its removal passes the lock on, and none of its edits', () =>
-  inClub(async ({ ana, bo, eli }, world) => {
-    await keepOnly(world, ana, bo);
-    await ana.runtime.close();
-    await eli.visit();
-    await world.sleep(5000);
-    eli.append('spite');
-    world.host.isDown = true;
-    await bo.visit();
-    await world.sleep(20_000);
-    expect([bo.page.text(), bo.mailboxName]).toEqual(['#', ana.mailboxName]);
-  }));
+test(
+  '[LOCK22] a device that knows of its removal passes the lock on, and none of its edits',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo, eli }, world) => {
+      await keepOnly(world, ana, bo);
+      await ana.runtime.close();
+      await eli.visit();
+      await world.sleep(5000);
+      eli.append('spite');
+      world.host.isDown = true;
+      await bo.visit();
+      await world.sleep(20_000);
+      expect([bo.page.text(), bo.mailboxName]).toEqual(['#', ana.mailboxName]);
+    }),
+);
 
 const contentOf = (bytes: number) => new MemoryBlob(Uint8Array.from({ length: bytes }, (_, at) => at % 251));
 
 test(
   '[MAIL15] a guest gets a file from the mailbox alone, also after a crash in mid-upload and after a lock',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () =>
     inClub(async ({ ana, bo }, world) => {
       const stored = () =>
@@ -163,17 +178,21 @@ test(
     }),
 );
 
-test('[MAIL12] switching off while offline reaches the mailbox at a later visit, and later edits do not', () =>
-  inClub(async ({ ana, bo }, world) => {
-    ana.runtime.setOnline(false);
-    ana.mailbox.setOn(false);
-    await visit(world, ana, 'private');
-    await visit(world, ana);
-    await visit(world, bo);
-    expect([bo.mailbox.status.isOn, bo.page.text()]).toEqual([false, '#']);
-  }));
+test(
+  '[MAIL12] switching off while offline reaches the mailbox at a later visit, and later edits do not',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo }, world) => {
+      ana.runtime.setOnline(false);
+      ana.mailbox.setOn(false);
+      await visit(world, ana, 'private');
+      await visit(world, ana);
+      await visit(world, bo);
+      expect([bo.mailbox.status.isOn, bo.page.text()]).toEqual([false, '#']);
+    }),
+);
 
-test('[MAIL20] a round that began under the old key does not move a code’s pointer', () =>
+test('[MAIL20] a round that began under the old key does not move a code’s pointer', { tags: 'rest' }, () =>
   inClub(async ({ ana, bo }, world) => {
     const checked = vi.fn();
     ana.write('<1>');
@@ -184,7 +203,8 @@ test('[MAIL20] a round that began under the old key does not move a code’s poi
       await world.sleep(60_000);
     });
     expect(checked).toHaveBeenCalledOnce();
-  }));
+  }),
+);
 
 test('[MAIL7] a small edit gets through a line that breaks off the merged part', () =>
   inClub(async ({ ana }, world) => {
@@ -221,22 +241,26 @@ test(
     }),
 );
 
-test('a bug is reported with its cause and not blamed on the host, and the next round goes on', () =>
-  inClub(async ({ ana }, world) => {
-    const cause = new AssertionError('planted');
-    const report = vi.spyOn(ana.runtime.platform, 'reportError').mockReturnValue();
-    const upload = vi.spyOn(Exchange.prototype, 'upload').mockImplementation(() => {
-      throw cause;
-    });
-    expect(await ana.mailbox.sync().finally(() => upload.mockRestore())).toMatchObject({
-      localError: 'planted',
-    });
-    expect(report.mock.calls).toMatchObject([[{ cause }]]);
-    await world.sleep(5000);
-    expect(ana.mailbox.status.failure).toBeUndefined();
-  }));
+test(
+  'a bug is reported with its cause and not blamed on the host, and the next round goes on',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana }, world) => {
+      const cause = new AssertionError('planted');
+      const report = vi.spyOn(ana.runtime.platform, 'reportError').mockReturnValue();
+      const upload = vi.spyOn(Exchange.prototype, 'upload').mockImplementation(() => {
+        throw cause;
+      });
+      expect(await ana.mailbox.sync().finally(() => upload.mockRestore())).toMatchObject({
+        localError: 'planted',
+      });
+      expect(report.mock.calls).toMatchObject([[{ cause }]]);
+      await world.sleep(5000);
+      expect(ana.mailbox.status.failure).toBeUndefined();
+    }),
+);
 
-test('a lock that is not followed ends without success', () =>
+test('a lock that is not followed ends without success', { tags: 'rest' }, () =>
   inClub(async ({ ana: { runtime } }) => {
     vi.spyOn(await runtime.locks.load(), 'onEffect').mockReturnValue();
     expect(await runtime.locks.lock({ stay: [], name: 'Ana' })).toEqual({
@@ -244,28 +268,33 @@ test('a lock that is not followed ends without success', () =>
       reason: 'moving',
       isSigned: true,
     });
-  }));
+  }),
+);
 
-test('[MAIL26] a label counts only for its own part, and only with a writer’s signature', () =>
-  inClub(async ({ ana, bo, eli }, world) => {
-    await keepOnly(world, ana, bo);
-    const { platform, replica, spaceId } = ana.runtime;
-    const keys = mailboxKeysOf(nobleCrypto, ana.runtime.keys.storage);
-    const ports = portsOf(ana.runtime, {
-      ...(await platform.load.mailbox(spaceId)),
-      request: vi.fn(),
-      uploadKey: vi.fn(),
-    });
-    const id = 'a'.repeat(32);
-    const counts = async (named: Member, signer: Member, announced = id) => {
-      const exchange = new Exchange(ports, replica, keys);
-      const summary = { device: toHex(named.device.deviceKey), runs: [] };
-      const label = await run(sealLabel({ ...ports, signAsDevice: signer.device.sign }, keys, id, summary));
-      await run(exchange.hearLabel(announced, label!));
-      return !exchange.isNews(announced);
-    };
-    expect(await counts(bo, bo)).toBe(true);
-    expect(await counts(bo, bo, 'b'.repeat(32))).toBe(false);
-    expect(await counts(bo, eli)).toBe(false);
-    expect(await counts(eli, eli)).toBe(false);
-  }));
+test(
+  '[MAIL26] a label counts only for its own part, and only with a writer’s signature',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo, eli }, world) => {
+      await keepOnly(world, ana, bo);
+      const { platform, replica, spaceId } = ana.runtime;
+      const keys = mailboxKeysOf(nobleCrypto, ana.runtime.keys.storage);
+      const ports = portsOf(ana.runtime, {
+        ...(await platform.load.mailbox(spaceId)),
+        request: vi.fn(),
+        uploadKey: vi.fn(),
+      });
+      const id = 'a'.repeat(32);
+      const counts = async (named: Member, signer: Member, announced = id) => {
+        const exchange = new Exchange(ports, replica, keys);
+        const summary = { device: toHex(named.device.deviceKey), runs: [] };
+        const label = await run(sealLabel({ ...ports, signAsDevice: signer.device.sign }, keys, id, summary));
+        await run(exchange.hearLabel(announced, label!));
+        return !exchange.isNews(announced);
+      };
+      expect(await counts(bo, bo)).toBe(true);
+      expect(await counts(bo, bo, 'b'.repeat(32))).toBe(false);
+      expect(await counts(bo, eli)).toBe(false);
+      expect(await counts(eli, eli)).toBe(false);
+    }),
+);

@@ -16,7 +16,7 @@ import { soon, useSpaces } from '../spaces.testing.ts';
 const spaces = useSpaces();
 const alone = async () => (await spaces.open('ana', { signaling: [] })).store;
 
-test.each(['trip.ts', 'choreography.ts'])('examples/%s prints what it says', { tags: 'rest' }, async name => {
+test.each(['trip.ts', 'choreography.ts'])('examples/%s prints what it says', { tags: 'slow' }, async name => {
   const said = /console\.log.*\n(?:}\n)?((?:\/\/ .*\n)+)/.exec(
     readFileSync(join(root, 'examples', name), 'utf8'),
   )?.[1];
@@ -25,7 +25,7 @@ test.each(['trip.ts', 'choreography.ts'])('examples/%s prints what it says', { t
 
 test(
   'examples/webhook.ts posts in order, and repeats a failed post under the same id',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const posts: { id: unknown; body: string }[] = [];
     const server = createServer((request, response) => {
@@ -204,7 +204,7 @@ test('the manual’s payment is refunded once, and only if it was charged', { ta
 
 test(
   'stuck sagas are visible, hold up no other even while they hang, and can be aborted',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const store = await alone();
     const [tried, undone, signals] = [new Set<string>(), [] as string[], [] as AbortSignal[]];
@@ -260,7 +260,7 @@ test.each([
 
 test(
   'whatever steps throw or return, a saga ends or is visibly stuck, and repeats no step that succeeded',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const cyclic: unknown[] = [];
     cyclic.push(cyclic);
@@ -374,7 +374,7 @@ async function runWithKills(refused: string | undefined) {
 
 test(
   'two processes complete a saga after kill -9 before and after every step',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const result = { status: 'completed', counts: { 'try boat': 1, 'try room': 1 } };
     expect(await runWithKills(undefined)).toEqual({ results: [result, result], kills: 4 });

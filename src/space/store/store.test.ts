@@ -109,7 +109,7 @@ test(
 
 test(
   'takeOver continues without a lost decider, and founds a group where there is none',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const [ana, maker] = await Promise.all([open('ana'), open('maker', { store: false })]);
     const [bo, guest] = await Promise.all([
@@ -141,7 +141,7 @@ test(
 
 test(
   'after the decider is removed the others go on, with greater tokens; a reader has no store',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     let ana = await open('ana');
     const { link } = ana;

@@ -128,7 +128,7 @@ test('presence is an Awareness, in both directions', { tags: 'rest' }, async () 
 
 test(
   'a removal asks for a reopen, after which the updates that were set aside are gone',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     let ana = await open('ana');
     const { link } = ana;
@@ -202,7 +202,7 @@ test(
 
 test(
   'a space holds 2,000 Yjs documents, and the last one still has awareness',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const roomsOf = (space: Space) =>
       Array.from({ length: 2000 }, (_, at) => new PeerloomProvider(`room ${at}`, new Doc(), { space }));

@@ -41,7 +41,7 @@ test('a lock, a link, an entry and a receipt keep their bytes', () => {
   );
 });
 
-test('each is signed, and is no record any more with any bit changed', () => {
+test('each is signed, and is no record any more with any bit changed', { tags: 'rest' }, () => {
   const holds = (bytes: Uint8Array) => {
     const record = decodeRecord(club.crypto, club.spaceId, bytes);
     return record !== undefined && isSigned(nobleCurves, record);
@@ -92,7 +92,7 @@ test('[LOCK9] [LOCK17] a lock gives its key to the devices on its list and to th
   expect(toHex(lock.batch.bytes)).not.toContain(toHex(key));
 });
 
-test('the largest lock fits into a note, and the fullest note into a signal', () => {
+test('the largest lock fits into a note, and the fullest note into a signal', { tags: 'rest' }, () => {
   const plain = new Club();
   const founder = plain.device('x'.repeat(lockNameBytesMax));
   const before = Array.from({ length: locksAtOnceMax }, () => plain.lock(founder, []));

@@ -89,7 +89,7 @@ function accepted(bytes: Uint8Array): Batch[] {
 
 test(
   '[PACK1] unpacking gives the same unsigned bytes, and records keep their signatures',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     fc.assert(
       fc.property(history, batches => {
@@ -165,7 +165,7 @@ test('[PACK1] the decoder survives any columns behind a valid compression', { ta
   );
 });
 
-test('[PACK1] a pack that inflates past the limit is refused, whatever it declares', { tags: 'rest' }, () => {
+test('[PACK1] a pack that inflates past the limit is refused, whatever it declares', { tags: 'slow' }, () => {
   const header = encodePack(nobleCrypto, typing(2)).bytes.subarray(0, headerBytes);
   const bomb = deflateSync(new Uint8Array(8 * packInflatedBytesMax));
   const declaring = (length: number) =>
@@ -187,6 +187,6 @@ test('[PACK1] a pack that inflates past the limit is refused, whatever it declar
   );
 });
 
-test('a keystroke takes less than three bytes', () => {
+test('a keystroke takes less than three bytes', { tags: 'rest' }, () => {
   expect(encodePack(nobleCrypto, typing(2048)).bytes.length).toBeLessThan(3 * 2048);
 });

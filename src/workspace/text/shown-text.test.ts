@@ -44,7 +44,7 @@ const signs = fc
   })
   .map(parts => parts.join(''));
 
-test('literal text shows as it was given', () => {
+test('literal text shows as it was given', { tags: 'rest' }, () => {
   fc.assert(
     fc.property(signs, text => {
       expect(shownText(literalText(text)).text).toBe(text);

@@ -104,31 +104,35 @@ test('an edit that races with a move reaches Review, and the card that is restor
   expect(cardsOf(ana)).toHaveLength(2);
 });
 
-test('whatever two people do to a card while apart, there is one card and no comment is lost', () => {
-  const step = fc.tuple(
-    fc.constantFrom('move', 'move', 'drag', 'comment', 'comment', 'meet'),
-    fc.boolean(),
-    fc.integer({ min: 1, max: 2 }),
-  );
-  fc.assert(
-    fc.property(fc.array(step, { minLength: 4, maxLength: 12 }), steps => {
-      const { ana, bo, meet } = withCard();
-      const said: string[] = [];
-      for (const [what, isAna, by] of steps) {
-        const session = isAna ? ana : bo;
-        if (what === 'move') move(session, (boards.indexOf(cardOf(session).documentId) + by) % 3);
-        else if (what === 'comment') comment(session, said[said.push(`w${String(said.length)}x`) - 1]!);
-        else ({ drag, meet })[what](session);
-      }
-      meet();
-      for (const session of [ana, bo]) {
-        expect(cardsOf(session)).toHaveLength(1);
-        expect(said.filter(word => !commentsFound(session).includes(word))).toEqual([]);
-      }
-    }),
-    { numRuns: 25 },
-  );
-});
+test(
+  'whatever two people do to a card while apart, there is one card and no comment is lost',
+  { tags: 'rest' },
+  () => {
+    const step = fc.tuple(
+      fc.constantFrom('move', 'move', 'drag', 'comment', 'comment', 'meet'),
+      fc.boolean(),
+      fc.integer({ min: 1, max: 2 }),
+    );
+    fc.assert(
+      fc.property(fc.array(step, { minLength: 4, maxLength: 12 }), steps => {
+        const { ana, bo, meet } = withCard();
+        const said: string[] = [];
+        for (const [what, isAna, by] of steps) {
+          const session = isAna ? ana : bo;
+          if (what === 'move') move(session, (boards.indexOf(cardOf(session).documentId) + by) % 3);
+          else if (what === 'comment') comment(session, said[said.push(`w${String(said.length)}x`) - 1]!);
+          else ({ drag, meet })[what](session);
+        }
+        meet();
+        for (const session of [ana, bo]) {
+          expect(cardsOf(session)).toHaveLength(1);
+          expect(said.filter(word => !commentsFound(session).includes(word))).toEqual([]);
+        }
+      }),
+      { numRuns: 25 },
+    );
+  },
+);
 
 test('a due date, archiving and comments made while apart all stay', () => {
   const { ana, bo, meet } = withCard();

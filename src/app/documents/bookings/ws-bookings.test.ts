@@ -114,22 +114,26 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   );
 });
 
-test('by keyboard: what can be booked is added, a slot wished, a wish taken back', async () => {
-  open();
-  const field = page.getByRole('textbox', { name: 'Add what can be booked' });
-  await field.click();
-  await userEvent.keyboard('Sunday 09:00{Enter}');
-  const book = page.getByRole('button', { name: 'Book Sunday 09:00' });
-  await expect.element(book).toBeVisible();
-  (book.element() as HTMLElement).focus();
-  await userEvent.keyboard('{Enter}');
-  await expect.element(page.getByText('Requesting…')).toBeVisible();
-  const sheet = () => readBookings(session.valuesOf(sheetId).document, sheetId);
-  expect(sheet().wishes.map(({ place, isWithdrawn }) => [place, isWithdrawn])).toEqual([[1, false]]);
-  (page.getByRole('button', { name: 'Cancel request: Sunday 09:00' }).element() as HTMLElement).focus();
-  await userEvent.keyboard('{Enter}');
-  expect(sheet().wishes.map(({ isWithdrawn }) => isWithdrawn)).toEqual([true]);
-});
+test(
+  'by keyboard: what can be booked is added, a slot wished, a wish taken back',
+  { tags: 'rest' },
+  async () => {
+    open();
+    const field = page.getByRole('textbox', { name: 'Add what can be booked' });
+    await field.click();
+    await userEvent.keyboard('Sunday 09:00{Enter}');
+    const book = page.getByRole('button', { name: 'Book Sunday 09:00' });
+    await expect.element(book).toBeVisible();
+    (book.element() as HTMLElement).focus();
+    await userEvent.keyboard('{Enter}');
+    await expect.element(page.getByText('Requesting…')).toBeVisible();
+    const sheet = () => readBookings(session.valuesOf(sheetId).document, sheetId);
+    expect(sheet().wishes.map(({ place, isWithdrawn }) => [place, isWithdrawn])).toEqual([[1, false]]);
+    (page.getByRole('button', { name: 'Cancel request: Sunday 09:00' }).element() as HTMLElement).focus();
+    await userEvent.keyboard('{Enter}');
+    expect(sheet().wishes.map(({ isWithdrawn }) => isWithdrawn)).toEqual([true]);
+  },
+);
 
 test('what others wish is everybody’s to see, who came first, until it is decided', async () => {
   session.group.show(view(1));
@@ -192,7 +196,7 @@ test('what another device of mine has booked is mine: I cancel it, and the sheet
 
 test(
   'who may releases what a lost device had booked, after a question; nobody else is offered that',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     const name = booked(device(1), 'Ana');
     open();
@@ -219,7 +223,7 @@ test(
   },
 );
 
-test('of several places that others have one is chosen', async () => {
+test('of several places that others have one is chosen', { tags: 'rest' }, async () => {
   session.group.isFounder = true;
   const [, second] = [4, 5].map((place, n) => {
     const name = wishOf(device(1 + n), ['Ana', 'Bo'][n]!, 2 + n, 2, place);
@@ -249,7 +253,7 @@ test('Enter in the title goes on to what can be booked', async () => {
   await expect.element(page.getByRole('link', { name: 'Court' })).toBeVisible();
 });
 
-test('beside another’s booking it says how that is freed, and offers no hold', async () => {
+test('beside another’s booking it says how that is freed, and offers no hold', { tags: 'rest' }, async () => {
   const hers = wishOf(device(1), 'Ana', 2, 0, 1);
   session.group.wishes.set(hers, { type: 'confirmed', place: 1 });
   owns(0, 1, hers);
@@ -270,60 +274,72 @@ test('who was here last week is not given up: it says from when on one may', asy
   await expect.element(page.getByRole('button', { name: 'They’re gone for good…' })).not.toBeInTheDocument();
 });
 
-test('a device takes over only after weeks and the question, and not when it is answered with no', async () => {
-  metBefore(22);
-  session.group.refusal = undefined;
-  session.group.show(view(1));
-  open();
-  await page.getByText('Is a device lost?').click();
-  for (const [answer, times] of [
-    ['Wait for them', 0],
-    ['Confirm here from now on', 1],
-  ] as const) {
-    await page.getByRole('button', { name: 'They’re gone for good…' }).click();
-    await page.getByRole('button', { name: answer }).click();
-    expect(session.group.recovered).toBe(times);
-  }
-});
+test(
+  'a device takes over only after weeks and the question, and not when it is answered with no',
+  { tags: 'rest' },
+  async () => {
+    metBefore(22);
+    session.group.refusal = undefined;
+    session.group.show(view(1));
+    open();
+    await page.getByText('Is a device lost?').click();
+    for (const [answer, times] of [
+      ['Wait for them', 0],
+      ['Confirm here from now on', 1],
+    ] as const) {
+      await page.getByRole('button', { name: 'They’re gone for good…' }).click();
+      await page.getByRole('button', { name: answer }).click();
+      expect(session.group.recovered).toBe(times);
+    }
+  },
+);
 
-test('of three hundred lines a click draws one again, and what the group says of another that one', async () => {
-  session.valuesOf(sheetId).transact(document => {
-    for (let n = 1; n <= 300; n++)
-      addBookable(document, { title: `Hour ${String(n)}`, kind: 'slot', places: 1 });
-  });
-  open();
-  const book = page.getByRole('button', { name: 'Book Hour 7', exact: true });
-  await expect.element(book).toBeVisible();
-  const lines = vi.spyOn(WsMenu.prototype, 'render');
-  await book.click();
-  await expect.element(page.getByText('Requesting…')).toBeVisible();
-  expect(lines).toHaveBeenCalledTimes(1);
-  const hers = wishOf(device(1), 'Ana', 2, 12, 1);
-  owns(12, 1, hers);
-  session.group.show(view(3));
-  await expect.element(page.getByText('Ana', { exact: true })).toBeVisible();
-  expect(lines).toHaveBeenCalledTimes(2);
-  lines.mockRestore();
-});
+test(
+  'of three hundred lines a click draws one again, and what the group says of another that one',
+  { tags: 'rest' },
+  async () => {
+    session.valuesOf(sheetId).transact(document => {
+      for (let n = 1; n <= 300; n++)
+        addBookable(document, { title: `Hour ${String(n)}`, kind: 'slot', places: 1 });
+    });
+    open();
+    const book = page.getByRole('button', { name: 'Book Hour 7', exact: true });
+    await expect.element(book).toBeVisible();
+    const lines = vi.spyOn(WsMenu.prototype, 'render');
+    await book.click();
+    await expect.element(page.getByText('Requesting…')).toBeVisible();
+    expect(lines).toHaveBeenCalledTimes(1);
+    const hers = wishOf(device(1), 'Ana', 2, 12, 1);
+    owns(12, 1, hers);
+    session.group.show(view(3));
+    await expect.element(page.getByText('Ana', { exact: true })).toBeVisible();
+    expect(lines).toHaveBeenCalledTimes(2);
+    lines.mockRestore();
+  },
+);
 
-test('a space that keeps no more things says so, and takes no wish that nobody could decide', async () => {
-  wishOf(session.deviceId, 'Yoko', 1, 0, 1);
-  session.group.isFull = true;
-  open();
-  await expect
-    .element(page.getByText('This space has reached its limit of 1,024 different things'))
-    .toBeVisible();
-  await expect.element(page.getByText('Requesting…')).toBeVisible();
-  await expect.element(page.getByText('Limit reached', { exact: true }).first()).toBeVisible();
-  await expect.element(page.getByRole('button', { name: 'Book Saturday 12:00' })).toBeDisabled();
-  (page.getByRole('button', { name: 'Seat 1, free' }).element() as HTMLElement).click();
-  expect(readBookings(session.valuesOf(sheetId).document, sheetId).wishes).toHaveLength(1);
-  expect(await accessibilityFaults()).toEqual([]);
-});
+test(
+  'a space that keeps no more things says so, and takes no wish that nobody could decide',
+  { tags: 'rest' },
+  async () => {
+    wishOf(session.deviceId, 'Yoko', 1, 0, 1);
+    session.group.isFull = true;
+    open();
+    await expect
+      .element(page.getByText('This space has reached its limit of 1,024 different things'))
+      .toBeVisible();
+    await expect.element(page.getByText('Requesting…')).toBeVisible();
+    await expect.element(page.getByText('Limit reached', { exact: true }).first()).toBeVisible();
+    await expect.element(page.getByRole('button', { name: 'Book Saturday 12:00' })).toBeDisabled();
+    (page.getByRole('button', { name: 'Seat 1, free' }).element() as HTMLElement).click();
+    expect(readBookings(session.valuesOf(sheetId).document, sheetId).wishes).toHaveLength(1);
+    expect(await accessibilityFaults()).toEqual([]);
+  },
+);
 
 test(
   'by keyboard: a slot and a seat are booked together, confirmed only as a whole, and cancelled together',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     open();
     const press = async (role: 'button' | 'checkbox', name: string): Promise<void> => {

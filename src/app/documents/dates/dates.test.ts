@@ -197,10 +197,14 @@ describe('a calendar file', () => {
     [file(...event('DTSTART;TZID=Nowhere:20270102T090000')), '“Nowhere” without defining it'],
     [file(...event('DTSTART:20270102T090000Z', 'RRULE:FREQ=DAILY;BYMONTH=2;BYMONTHDAY=30')), 'never comes'],
     [file(...event('DTSTART:20270102T090000Z', 'RRULE:FREQ=SECONDLY')), 'more than 2,000'],
-  ])('a file without a usable event gives no dates, and the reason (%#)', (text, reason) => {
-    expect(readCalendar(text, zone, today)).toEqual({
-      dates: [],
-      remarks: [expect.stringContaining(reason)],
-    });
-  });
+  ])(
+    'a file without a usable event gives no dates, and the reason (%#)',
+    { tags: 'rest' },
+    (text, reason) => {
+      expect(readCalendar(text, zone, today)).toEqual({
+        dates: [],
+        remarks: [expect.stringContaining(reason)],
+      });
+    },
+  );
 });

@@ -94,13 +94,13 @@ test.each([
   ['through bold', table, 2, ' {Control>}b{/Control}x', table.replace('a1', 'a1 **x**')],
   ['through undo', table, 2, 'x{Control>}z{/Control}y', table.replace('a1', 'a1y')],
   ['through a mention', table, 2, ' @hi{Enter}x', table.replace('a1', 'a1 @Sam Hill x ')],
-])('the keyboard goes %s', async (_name, text, cell, keys, result) => {
+])('the keyboard goes %s', { tags: 'rest' }, async (_name, text, cell, keys, result) => {
   const { page } = await open(text, cell);
   await userEvent.keyboard(keys);
   expect(shownMarkdown(page.crdt(), []).text).toBe(result);
 });
 
-test('a table can still be typed as Markdown', { tags: 'rest' }, async () => {
+test('a table can still be typed as Markdown', { tags: 'slow' }, async () => {
   const { page, root } = await open('');
   await userEvent.keyboard(`${table}\n\nEnd`.replaceAll('\n', '{Enter}'));
   expect([page.text(), root.querySelectorAll('td').length]).toEqual([`${table}\n\nEnd`, 4]);
@@ -116,31 +116,35 @@ test('pasted cells fill cells, and the table grows', async () => {
   );
 });
 
-test('a composition outlasts others’ edits of the page, the rows, the columns and its own cell', async () => {
-  const { page, insert } = await open(`Top\n\n${table}\n\nEnd`, 5);
-  const edits = [
-    () => insert(['Top', 'New\n\n'], ['End', 'The ']),
-    () => insert(['\n| A', 'Above\n']),
-    () => insert(['\n| a1', '\n| a0 | b0 |']),
-    () => insert(...['| A', '| -', '| a0', '| a1', '| a2'].map(words => [words, '| - '] as const)),
-    () => insert(['b2', 'big ']),
-    () => insert(['\n| - | A', '\n\n\n\n\n'], ['a0', 'x'], ['The', '\n']),
-    () => undefined,
-  ];
-  for (const [at, edit] of edits.entries()) {
-    await cdp().send('Input.imeSetComposition', {
-      text: 'にほんごですね'.slice(0, at + 1),
-      selectionStart: at + 1,
-      selectionEnd: at + 1,
-    });
-    edit();
-  }
-  await cdp().send('Input.insertText', { text: '日本語' });
-  await userEvent.keyboard('!');
-  expect(page.text()).toContain('| - | a2 | big b2日本語! |');
-});
+test(
+  'a composition outlasts others’ edits of the page, the rows, the columns and its own cell',
+  { tags: 'rest' },
+  async () => {
+    const { page, insert } = await open(`Top\n\n${table}\n\nEnd`, 5);
+    const edits = [
+      () => insert(['Top', 'New\n\n'], ['End', 'The ']),
+      () => insert(['\n| A', 'Above\n']),
+      () => insert(['\n| a1', '\n| a0 | b0 |']),
+      () => insert(...['| A', '| -', '| a0', '| a1', '| a2'].map(words => [words, '| - '] as const)),
+      () => insert(['b2', 'big ']),
+      () => insert(['\n| - | A', '\n\n\n\n\n'], ['a0', 'x'], ['The', '\n']),
+      () => undefined,
+    ];
+    for (const [at, edit] of edits.entries()) {
+      await cdp().send('Input.imeSetComposition', {
+        text: 'にほんごですね'.slice(0, at + 1),
+        selectionStart: at + 1,
+        selectionEnd: at + 1,
+      });
+      edit();
+    }
+    await cdp().send('Input.insertText', { text: '日本語' });
+    await userEvent.keyboard('!');
+    expect(page.text()).toContain('| - | a2 | big b2日本語! |');
+  },
+);
 
-test('the caret follows its row when someone else moves it', async () => {
+test('the caret follows its row when someone else moves it', { tags: 'rest' }, async () => {
   const { page } = await open(table, 2);
   const move = {
     axis: 'row',
@@ -155,7 +159,7 @@ test('the caret follows its row when someone else moves it', async () => {
   expect(document.activeElement!.closest('tr')!.rowIndex).toBe(2);
 });
 
-test('[TABLE9] the caret leaves the table when someone else deletes its row', async () => {
+test('[TABLE9] the caret leaves the table when someone else deletes its row', { tags: 'rest' }, async () => {
   const { page } = await open(table, 2);
   page.transact(transaction =>
     editTable(transaction, 0, [{ from: table.indexOf('\n| a1'), to: table.indexOf('\n| a2'), insert: '' }]),
@@ -172,7 +176,7 @@ test('pasted lines without tabs stay in one cell', async () => {
   expect(page.text()).toBe(table.replace('a1', 'a1 Mill Lane<br>Northtown'));
 });
 
-test('a drag selects cells, which are copied as they are drawn', async () => {
+test('a drag selects cells, which are copied as they are drawn', { tags: 'rest' }, async () => {
   const { root } = await open(table.replace('b1', '**b1**<br>x'), 2);
   await userEvent.keyboard('{Alt>}{ArrowDown}{/Alt}');
   const cells = root.querySelectorAll('td');
@@ -184,27 +188,31 @@ test('a drag selects cells, which are copied as they are drawn', async () => {
   expect(clipboardData.getData('text/html')).toContain('<strong>b1</strong>');
 });
 
-test.each([0, 5])('a cell shows comments and others’ carets, with cell %i open', async opened => {
-  const text = table.replace('b2', 'a **b** word more');
-  const { page, root, values } = await open(text, opened);
-  const at = text.indexOf('word');
-  const words = { name: 'Ana', colour: 1, wallMs: 1, text: 'Which?' };
-  values.transact(document =>
-    beginThread(document, '1'.repeat(32), { anchor: page.anchorOf(at, at + 4), quote: 'word' }, words),
-  );
-  page.place([{ replicaId: replica(2), profile: { name: 'Bo', colour: 2 }, anchor: at, head: at }]);
-  await expect.poll(() => root.querySelector('td .cm-comment')?.textContent).toBe('word');
-  const word = root.querySelector('.cm-comment')!.getBoundingClientRect();
-  const caret = root.querySelector('.cm-peer-caret')!.getBoundingClientRect();
-  expect(Math.hypot(caret.x - word.x, caret.y - word.y)).toBeLessThan(3);
-});
+test.each([0, 5])(
+  'a cell shows comments and others’ carets, with cell %i open',
+  { tags: 'rest' },
+  async opened => {
+    const text = table.replace('b2', 'a **b** word more');
+    const { page, root, values } = await open(text, opened);
+    const at = text.indexOf('word');
+    const words = { name: 'Ana', colour: 1, wallMs: 1, text: 'Which?' };
+    values.transact(document =>
+      beginThread(document, '1'.repeat(32), { anchor: page.anchorOf(at, at + 4), quote: 'word' }, words),
+    );
+    page.place([{ replicaId: replica(2), profile: { name: 'Bo', colour: 2 }, anchor: at, head: at }]);
+    await expect.poll(() => root.querySelector('td .cm-comment')?.textContent).toBe('word');
+    const word = root.querySelector('.cm-comment')!.getBoundingClientRect();
+    const caret = root.querySelector('.cm-peer-caret')!.getBoundingClientRect();
+    expect(Math.hypot(caret.x - word.x, caret.y - word.y)).toBeLessThan(3);
+  },
+);
 
 test('a cell without a heading is drawn', async () => {
   const { root } = await open(`Top\n\n${table} more |`);
   expect(root.querySelector('tbody tr:last-child')!.textContent).toBe('a2b2more');
 });
 
-test('a key in a table of 200 rows adds and removes no element', async () => {
+test('a key in a table of 200 rows adds and removes no element', { tags: 'rest' }, async () => {
   const { root } = await open(`Top\n\n${table}` + '\n| some | more |'.repeat(200), 2);
   const seen: MutationRecord[] = [];
   new MutationObserver(records => seen.push(...records)).observe(root.querySelector('.cm-content')!, {
@@ -215,7 +223,7 @@ test('a key in a table of 200 rows adds and removes no element', async () => {
   expect([seen.length, root.querySelector('textarea')?.value]).toEqual([0, 'a1abc']);
 });
 
-test('a table in a right-to-left script runs that way, and so does its menu', async () => {
+test('a table in a right-to-left script runs that way, and so does its menu', { tags: 'rest' }, async () => {
   const { root, page } = await open('| البند | السعر |\n| - | - |', 0);
   const [first, second] = [...root.querySelectorAll('th')].map(cell => cell.getBoundingClientRect().x);
   expect(first).toBeGreaterThan(second!);

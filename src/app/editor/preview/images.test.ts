@@ -57,7 +57,7 @@ function give(view: EditorView, kind: 'paste' | 'drop', ...files: readonly File[
   );
 }
 
-test('a long screenshot is as wide on the page as it can be read', async () => {
+test('a long screenshot is as wide on the page as it can be read', { tags: 'rest' }, async () => {
   const { page, root, view } = open('');
   give(view, 'paste', await picture(1080, 8000));
   await eventually(() => expect(page.text().match(/peerloom:/g)).toHaveLength(2));
@@ -76,16 +76,20 @@ test('a picture that is pasted before the page is ready for it waits', async () 
   expect(view.state.facet(chooseImage)).toBeDefined();
 });
 
-test('people can write on while pictures are made small, and the pictures appear where they were put', async () => {
-  const { page, view } = open('See:');
-  await eventually(() => expect(view.state.facet(chooseImage)).toBeDefined());
-  give(view, 'paste', await picture(2500, 2000), await picture(30, 20));
-  await userEvent.keyboard(' a long word');
-  await eventually(() => expect(page.text().match(/peerloom:/g)).toHaveLength(2));
-  expect(page.text()).toMatch(/^See:\n!\[Plan\]\(peerloom:\w+\)\n!\[Plan\]\(peerloom:\w+\)\n a long word$/);
-  await userEvent.keyboard('!');
-  expect(page.text()).toMatch(/ a long word!$/);
-});
+test(
+  'people can write on while pictures are made small, and the pictures appear where they were put',
+  { tags: 'rest' },
+  async () => {
+    const { page, view } = open('See:');
+    await eventually(() => expect(view.state.facet(chooseImage)).toBeDefined());
+    give(view, 'paste', await picture(2500, 2000), await picture(30, 20));
+    await userEvent.keyboard(' a long word');
+    await eventually(() => expect(page.text().match(/peerloom:/g)).toHaveLength(2));
+    expect(page.text()).toMatch(/^See:\n!\[Plan\]\(peerloom:\w+\)\n!\[Plan\]\(peerloom:\w+\)\n a long word$/);
+    await userEvent.keyboard('!');
+    expect(page.text()).toMatch(/ a long word!$/);
+  },
+);
 
 test('a photo that this browser cannot read is called by its form, even if the system does not know the form', async () => {
   const { page, view, said } = open('');

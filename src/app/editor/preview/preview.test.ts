@@ -268,33 +268,41 @@ async function openCell(text: string, at: number) {
   return { ...opened, cells };
 }
 
-test('a click edits a cell in place; Tab goes on, adds a row at the end, and Escape leaves', async () => {
-  const { root, page, view, cells } = await openCell(
-    'before\n\n| A | B |\n| - | - |\n|  | **b** |\nshort\n\nafter',
-    0,
-  );
-  expect(cells()).toEqual(['', 'b', 'short', '']);
-  expect(await accessibilityFaults(root.querySelector('.md-table-box')!)).toEqual([]);
-  await userEvent.keyboard('x | y{Tab}!{Tab}{Tab}two{Tab}new{Escape}');
-  expect(page.text()).toBe(
-    'before\n\n| A | B |\n| - | - |\n| x \\| y | **b!** |\n| short | two |\n| new |  |\n\nafter',
-  );
-  await eventually(() => expect(root.querySelector('textarea')).toBeNull());
-  expect([cells(), view.hasFocus]).toEqual([['x | y', 'b!', 'short', 'two', 'new', ''], true]);
-});
+test(
+  'a click edits a cell in place; Tab goes on, adds a row at the end, and Escape leaves',
+  { tags: 'rest' },
+  async () => {
+    const { root, page, view, cells } = await openCell(
+      'before\n\n| A | B |\n| - | - |\n|  | **b** |\nshort\n\nafter',
+      0,
+    );
+    expect(cells()).toEqual(['', 'b', 'short', '']);
+    expect(await accessibilityFaults(root.querySelector('.md-table-box')!)).toEqual([]);
+    await userEvent.keyboard('x | y{Tab}!{Tab}{Tab}two{Tab}new{Escape}');
+    expect(page.text()).toBe(
+      'before\n\n| A | B |\n| - | - |\n| x \\| y | **b!** |\n| short | two |\n| new |  |\n\nafter',
+    );
+    await eventually(() => expect(root.querySelector('textarea')).toBeNull());
+    expect([cells(), view.hasFocus]).toEqual([['x | y', 'b!', 'short', 'two', 'new', ''], true]);
+  },
+);
 
-test('typing in a cell goes on while others write in it, above the table, and in a new row', async () => {
-  const { page, cells } = await openCell(table, 1);
-  await userEvent.keyboard(' or ');
-  const insert = (before: string, text: string) =>
-    page.replace(page.text().indexOf(before), page.text().indexOf(before), text);
-  insert('before', 'Long ');
-  insert('| Fri', '| Thu | 1 | |\n');
-  insert('11:42', 'ca. ');
-  await userEvent.keyboard('so');
-  expect(page.text()).toContain('| Thu | 1 | |\n| Fri | ca. 11:42 or so |');
-  expect(cells().slice(0, 5)).toEqual(['Thu', '1', '', 'Fri', 'ca. 11:42 or so']);
-});
+test(
+  'typing in a cell goes on while others write in it, above the table, and in a new row',
+  { tags: 'rest' },
+  async () => {
+    const { page, cells } = await openCell(table, 1);
+    await userEvent.keyboard(' or ');
+    const insert = (before: string, text: string) =>
+      page.replace(page.text().indexOf(before), page.text().indexOf(before), text);
+    insert('before', 'Long ');
+    insert('| Fri', '| Thu | 1 | |\n');
+    insert('11:42', 'ca. ');
+    await userEvent.keyboard('so');
+    expect(page.text()).toContain('| Thu | 1 | |\n| Fri | ca. 11:42 or so |');
+    expect(cells().slice(0, 5)).toEqual(['Thu', '1', '', 'Fri', 'ca. 11:42 or so']);
+  },
+);
 
 async function drawn(width: number, height: number, type = 'image/png'): Promise<File> {
   const canvas = document.createElement('canvas');
@@ -317,23 +325,29 @@ function paste(view: EditorView, file: File): void {
 }
 
 describe('pictures', () => {
-  test('a pasted one is made small, kept under its hash, and shown with its words', async () => {
-    const { root, view, shelf, page, said } = open('here\n');
-    view.focus();
-    view.dispatch({ selection: { anchor: 5 } });
-    paste(view, await drawn(3000, 1500));
-    await eventually(() =>
-      expect(page.text()).toMatch(/^here\n!\[Harbour plan\]\(peerloom:[0-9a-f]{32}\)\n$/),
-    );
-    await eventually(() => expect(root.querySelector<HTMLImageElement>('img.md-image')?.complete).toBe(true));
-    const image = root.querySelector<HTMLImageElement>('img.md-image')!;
-    expect(image.alt).toBe('Harbour plan');
-    expect([image.naturalWidth, image.naturalHeight]).toEqual([1600, 800]);
-    const id = /peerloom:([0-9a-f]{32})/.exec(page.text())![1]! as ReturnType<typeof imageIdFor>;
-    expect(shelf.get(id)?.bytes.length).toBeLessThanOrEqual(256 * 1024);
-    expect(imageIdFor(shelf.get(id)!.bytes)).toBe(id);
-    expect(said).toEqual([]);
-  });
+  test(
+    'a pasted one is made small, kept under its hash, and shown with its words',
+    { tags: 'rest' },
+    async () => {
+      const { root, view, shelf, page, said } = open('here\n');
+      view.focus();
+      view.dispatch({ selection: { anchor: 5 } });
+      paste(view, await drawn(3000, 1500));
+      await eventually(() =>
+        expect(page.text()).toMatch(/^here\n!\[Harbour plan\]\(peerloom:[0-9a-f]{32}\)\n$/),
+      );
+      await eventually(() =>
+        expect(root.querySelector<HTMLImageElement>('img.md-image')?.complete).toBe(true),
+      );
+      const image = root.querySelector<HTMLImageElement>('img.md-image')!;
+      expect(image.alt).toBe('Harbour plan');
+      expect([image.naturalWidth, image.naturalHeight]).toEqual([1600, 800]);
+      const id = /peerloom:([0-9a-f]{32})/.exec(page.text())![1]! as ReturnType<typeof imageIdFor>;
+      expect(shelf.get(id)?.bytes.length).toBeLessThanOrEqual(256 * 1024);
+      expect(imageIdFor(shelf.get(id)!.bytes)).toBe(id);
+      expect(said).toEqual([]);
+    },
+  );
 
   test('what is no picture is said and not taken', async () => {
     const { view, page, said } = open('');

@@ -80,19 +80,23 @@ test('a picture is no wider than the page', async () => {
   expect(width).toBeLessThanOrEqual(342 - 2 * 24);
 });
 
-test('a table that does not fit scrolls alone, by keys too, and says what it is', async () => {
-  const parent = open(`${days}\n\n| a | b |\n| - | - |\n| 1 | 2 |`);
-  const [scrolls, fits] = parent.querySelectorAll<HTMLElement>('.md-table-box');
-  await eventually(() => expect(scrolls?.getAttribute('role')).toBe('region'));
-  expect(scrolls!.getAttribute('aria-label')).toBe('Table: Day, Ferry, From, To, Captain, Cabins, Remarks');
-  expect(fits!.hasAttribute('tabindex')).toBe(false);
-  expect(await accessibilityFaults(parent)).toEqual([]);
-  // Words stay whole.
-  const name = [...scrolls!.querySelectorAll('td')].find(cell => cell.textContent === 'Wilhelmina')!;
-  const words = document.createRange();
-  words.selectNodeContents(name);
-  expect(words.getClientRects()).toHaveLength(1);
-  scrolls!.focus();
-  await userEvent.keyboard('{ArrowRight}');
-  await eventually(() => expect(scrolls!.scrollLeft).toBeGreaterThan(0));
-});
+test(
+  'a table that does not fit scrolls alone, by keys too, and says what it is',
+  { tags: 'rest' },
+  async () => {
+    const parent = open(`${days}\n\n| a | b |\n| - | - |\n| 1 | 2 |`);
+    const [scrolls, fits] = parent.querySelectorAll<HTMLElement>('.md-table-box');
+    await eventually(() => expect(scrolls?.getAttribute('role')).toBe('region'));
+    expect(scrolls!.getAttribute('aria-label')).toBe('Table: Day, Ferry, From, To, Captain, Cabins, Remarks');
+    expect(fits!.hasAttribute('tabindex')).toBe(false);
+    expect(await accessibilityFaults(parent)).toEqual([]);
+    // Words stay whole.
+    const name = [...scrolls!.querySelectorAll('td')].find(cell => cell.textContent === 'Wilhelmina')!;
+    const words = document.createRange();
+    words.selectNodeContents(name);
+    expect(words.getClientRects()).toHaveLength(1);
+    scrolls!.focus();
+    await userEvent.keyboard('{ArrowRight}');
+    await eventually(() => expect(scrolls!.scrollLeft).toBeGreaterThan(0));
+  },
+);

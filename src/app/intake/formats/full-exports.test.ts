@@ -27,7 +27,7 @@ async function imported(path: string, content: BlobPart) {
   return { session, became, texts };
 }
 
-test('a Word file keeps its heading, table, superscript and picture', async () => {
+test('a Word file keeps its heading, table, superscript and picture', { tags: 'rest' }, async () => {
   const office = 'http://schemas.openxmlformats.org';
   const run = (text: string, style = '') =>
     `<w:r><w:rPr>${style}</w:rPr><w:t xml:space="preserve">${text}</w:t></w:r>`;
@@ -52,12 +52,15 @@ test('a Word file keeps its heading, table, superscript and picture', async () =
     expect(texts[0]).toMatch(part);
 });
 
-test('an Evernote notebook keeps to-dos, tags, pictures and links between notes', async () => {
-  const enml = (body: string) =>
-    `<content><![CDATA[<?xml version="1.0" encoding="UTF-8"?><!DOCTYPE en-note SYSTEM "http://xml.evernote.com/pub/enml2.dtd"><en-note>${body}</en-note>]]></content>`;
-  const { texts, became } = await imported(
-    'Sea.enex',
-    `<?xml version="1.0" encoding="UTF-8"?>
+test(
+  'an Evernote notebook keeps to-dos, tags, pictures and links between notes',
+  { tags: 'rest' },
+  async () => {
+    const enml = (body: string) =>
+      `<content><![CDATA[<?xml version="1.0" encoding="UTF-8"?><!DOCTYPE en-note SYSTEM "http://xml.evernote.com/pub/enml2.dtd"><en-note>${body}</en-note>]]></content>`;
+    const { texts, became } = await imported(
+      'Sea.enex',
+      `<?xml version="1.0" encoding="UTF-8"?>
     <!DOCTYPE en-export SYSTEM "http://xml.evernote.com/pub/evernote-export4.dtd">
     <en-export export-date="20261201T101500Z" application="Evernote" version="10.60">
       <note><title>Packing</title><created>20261101T090000Z</created><tag>trip</tag>
@@ -66,13 +69,14 @@ test('an Evernote notebook keeps to-dos, tags, pictures and links between notes'
       </note>
       <note><title>Route</title>${enml('<div>North</div>')}</note>
     </en-export>`,
-  );
-  const route = became[texts.findIndex(text => text.includes('North'))]!.documentId;
-  for (const part of ['- [x] Rope\n- [ ] Tea', 'trip', route, picture])
-    expect(texts.find(text => text.includes('Rope'))).toMatch(part);
-});
+    );
+    const route = became[texts.findIndex(text => text.includes('North'))]!.documentId;
+    for (const part of ['- [x] Rope\n- [ ] Tea', 'trip', route, picture])
+      expect(texts.find(text => text.includes('Rope'))).toMatch(part);
+  },
+);
 
-test('a Joplin export keeps tags, pictures and links between notes', async () => {
+test('a Joplin export keeps tags, pictures and links between notes', { tags: 'rest' }, async () => {
   const [book, note, other, image, tag, link] = ['a', 'b', 'c', 'd', 'e', 'f'].map(digit => digit.repeat(32));
   const file = (name: string, body: Uint8Array) => ({ header: { name, size: body.length }, body });
   const item = (id: string | undefined, text: string, properties: string) =>
@@ -95,50 +99,60 @@ test('a Joplin export keeps tags, pictures and links between notes', async () =>
   for (const part of ['trip', route, picture]) expect(texts.find(text => text.includes('See'))).toMatch(part);
 });
 
-test('a Trello board keeps notes, labels, checklists and due dates, also through our own JSON', async () => {
-  const { session, texts } = await imported(
-    'board.json',
-    JSON.stringify({
-      name: 'यात्रा',
-      lists: [
-        { id: 'l2', name: 'Done', pos: 2 },
-        { id: 'l1', name: 'Doing', pos: 1 },
-      ],
-      labels: [{ id: 'g', name: 'sea', color: 'green' }],
-      members: [{ id: 'm', fullName: 'Ana' }],
-      cards: [
-        {
-          id: 'c',
-          idList: 'l1',
-          name: 'ที่พัก',
-          desc: 'Near the pier',
-          idLabels: ['g'],
-          idMembers: ['m'],
-          due: '2027-01-02T11:00:00.000Z',
-        },
-        { id: 'd', idList: 'l2', name: 'Ферма' },
-      ],
-      checklists: [
-        {
-          idCard: 'c',
-          name: 'Ask',
-          checkItems: [
-            { name: 'Price', state: 'complete', pos: 1 },
-            { name: 'Beds', state: 'incomplete', pos: 2 },
-          ],
-        },
-      ],
-      actions: [],
-    }),
-  );
-  for (const part of [/## Doing[^]*ที่พัก[^]*## Done[^]*Ферма/, 'Near the pier', 'sea', 'Ana', 'due 2027-01-0'])
-    expect(texts[0]).toMatch(part);
-  const boards = readCatalogue(session.catalogue.document, session.firstPage)
-    .documents.filter(({ kind }) => kind === 'board')
-    .map(board => ({ ...board, shown: board.title, href: '' }));
-  const { name, blob } = await exportSpace(session, 'Space', boards, 'json');
-  expect(await blob.text()).toContain(String.raw`- [x] Price\n- [ ] Beds`);
-  const again = await imported(name, blob);
-  expect(again.became).toMatchObject([{ kind: 'board', title: 'यात्रा' }]);
-  expect(again.texts).toEqual(texts);
-});
+test(
+  'a Trello board keeps notes, labels, checklists and due dates, also through our own JSON',
+  { tags: 'rest' },
+  async () => {
+    const { session, texts } = await imported(
+      'board.json',
+      JSON.stringify({
+        name: 'यात्रा',
+        lists: [
+          { id: 'l2', name: 'Done', pos: 2 },
+          { id: 'l1', name: 'Doing', pos: 1 },
+        ],
+        labels: [{ id: 'g', name: 'sea', color: 'green' }],
+        members: [{ id: 'm', fullName: 'Ana' }],
+        cards: [
+          {
+            id: 'c',
+            idList: 'l1',
+            name: 'ที่พัก',
+            desc: 'Near the pier',
+            idLabels: ['g'],
+            idMembers: ['m'],
+            due: '2027-01-02T11:00:00.000Z',
+          },
+          { id: 'd', idList: 'l2', name: 'Ферма' },
+        ],
+        checklists: [
+          {
+            idCard: 'c',
+            name: 'Ask',
+            checkItems: [
+              { name: 'Price', state: 'complete', pos: 1 },
+              { name: 'Beds', state: 'incomplete', pos: 2 },
+            ],
+          },
+        ],
+        actions: [],
+      }),
+    );
+    for (const part of [
+      /## Doing[^]*ที่พัก[^]*## Done[^]*Ферма/,
+      'Near the pier',
+      'sea',
+      'Ana',
+      'due 2027-01-0',
+    ])
+      expect(texts[0]).toMatch(part);
+    const boards = readCatalogue(session.catalogue.document, session.firstPage)
+      .documents.filter(({ kind }) => kind === 'board')
+      .map(board => ({ ...board, shown: board.title, href: '' }));
+    const { name, blob } = await exportSpace(session, 'Space', boards, 'json');
+    expect(await blob.text()).toContain(String.raw`- [x] Price\n- [ ] Beds`);
+    const again = await imported(name, blob);
+    expect(again.became).toMatchObject([{ kind: 'board', title: 'यात्रा' }]);
+    expect(again.texts).toEqual(texts);
+  },
+);

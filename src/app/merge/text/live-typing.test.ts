@@ -75,13 +75,13 @@ async function expectAllKept(style: keyof typeof styles, count: number, wordsEac
   expect(lettersOf(text)).toBe(lettersOf(`start${words.flat(2).join('')}`));
 }
 
-test('people who correct their own typos compete with nobody', async () => {
+test('people who correct their own typos compete with nobody', { tags: 'rest' }, async () => {
   await expectAllKept('whole words', 2, 12, 21);
   await expectAllKept('whole words', 3, 12, 7);
   await expectAllKept('single keys', 3, 12, 1);
 });
 
-test('the same holds for random typing that outlasts a search', { tags: 'rest' }, async () => {
+test('the same holds for random typing that outlasts a search', { tags: 'slow' }, async () => {
   const style = fc.constantFrom('whole words', 'single keys');
   await fc.assert(
     fc.asyncProperty(style, fc.integer({ min: 2, max: 4 }), fc.constant(40), fc.nat(), expectAllKept),

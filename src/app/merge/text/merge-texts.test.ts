@@ -255,7 +255,7 @@ function expectSoundMerges(wanted: readonly Case[]): void {
 
 test(
   'after any two commands at once no syntax shows, tables are rectangular, and no value is invented or lost unmarked',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     expectSoundMerges(fc.sample(fc.noBias(anyPair), 300));
   },
@@ -292,7 +292,7 @@ for (const [text, first, second] of onceBroken)
     ]);
   });
 
-test('the same change by two people is there once, and is no conflict', () => {
+test('the same change by two people is there once, and is no conflict', { tags: 'rest' }, () => {
   const cases = [
     ...[
       tick('Paint'),

@@ -58,7 +58,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
       expect(await faultsInTheme(scheme)).toEqual([]);
     },
   );
-  test('of the wall, whole and parted', { tags: 'rest' }, async () => {
+  test('of the wall, whole and parted', { tags: 'slow' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await held();
     expect(await faultsInTheme(scheme)).toEqual([]);
@@ -68,23 +68,27 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   });
 });
 
-test('who says yes sits in a row, is parted with those behind the cut, and takes it back', async () => {
-  await asked();
-  await question().getByRole('spinbutton', { name: 'I sit in row' }).fill('4');
-  await question().getByRole('button', { name: 'Yes, in this lecture' }).click();
-  expect(session.hall.said).toEqual({ type: 'sits', row: 4, lecturer: ana });
-  await expect.element(line()).toHaveTextContent('Ana may part the room. You sit in row 4.');
+test(
+  'who says yes sits in a row, is parted with those behind the cut, and takes it back',
+  { tags: 'rest' },
+  async () => {
+    await asked();
+    await question().getByRole('spinbutton', { name: 'I sit in row' }).fill('4');
+    await question().getByRole('button', { name: 'Yes, in this lecture' }).click();
+    expect(session.hall.said).toEqual({ type: 'sits', row: 4, lecturer: ana });
+    await expect.element(line()).toHaveTextContent('Ana may part the room. You sit in row 4.');
 
-  session.hall.others.set(bo, { type: 'sits', row: 5, lecturer: ana });
-  session.hall.others.set(ana, { type: 'lectures', parting: { number: 1, fromRow: 3, forS: 60 } });
-  show();
-  await expect.element(line()).toHaveTextContent('You hear only those from row 3 on.');
-  expect(session.hall.company).toEqual(new Set([bo]));
+    session.hall.others.set(bo, { type: 'sits', row: 5, lecturer: ana });
+    session.hall.others.set(ana, { type: 'lectures', parting: { number: 1, fromRow: 3, forS: 60 } });
+    show();
+    await expect.element(line()).toHaveTextContent('You hear only those from row 3 on.');
+    expect(session.hall.company).toEqual(new Set([bo]));
 
-  await line().getByRole('button', { name: 'Take it back' }).click();
-  await expect.element(line()).not.toBeInTheDocument();
-  expect([session.hall.said, session.hall.company]).toEqual([undefined, undefined]);
-});
+    await line().getByRole('button', { name: 'Take it back' }).click();
+    await expect.element(line()).not.toBeInTheDocument();
+    expect([session.hall.said, session.hall.company]).toEqual([undefined, undefined]);
+  },
+);
 
 test('who says no is not asked again', async () => {
   await asked();

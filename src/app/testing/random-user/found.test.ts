@@ -364,7 +364,7 @@ const prices: readonly Turn[] = [
   [1, '‸300‸', '380'],
 ];
 
-test('deleting a competing value settles it, and undo brings it back', async () => {
+test('deleting a competing value settles it, and undo brings it back', { tags: 'rest' }, async () => {
   await merged('Bus 300 return', prices);
   const cy = driver.devices[2]!;
   const before = await screens();

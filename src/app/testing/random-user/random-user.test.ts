@@ -44,9 +44,12 @@ if (story !== undefined) test('the given story passes', () => expectStory(JSON.p
 else if (seeds !== undefined)
   test(`seeds ${seeds} pass`, { timeout: 0 }, () => expectSeeds(parseSeeds(seeds)));
 else {
-  test('people who write together at random lose no word, and see none that nobody wrote', () =>
-    expectSeeds(range(firstSeed, 3)));
-  test('the same holds for 40 more seeds', { tags: 'rest' }, () => expectSeeds(range(4, 40)));
+  test(
+    'people who write together at random lose no word, and see none that nobody wrote',
+    { tags: 'rest' },
+    () => expectSeeds(range(firstSeed, 3)),
+  );
+  test('the same holds for 40 more seeds', { tags: 'slow' }, () => expectSeeds(range(4, 40)));
 
   test.for(range(0, 20))('the same holds for hundred number %i of 2,000 seeds', { tags: 'slow' }, hundred =>
     expectSeeds(range(100 * hundred + 1, 100)),

@@ -25,7 +25,7 @@ const toldAt = ({ bookings }: ReturnType<typeof playGroup>, device: number, atMs
 
 test(
   'whatever is done to a group, nobody is promised what another has, and it is the same a second time',
-  { tags: 'rest' },
+  { tags: 'slow' },
   () => {
     fc.assert(
       fc.property(groupExperiments({ forMs: 8000, steps: 16, hasTwins: false }), experiment => {
@@ -136,7 +136,7 @@ test.each(engineNames)('%s: what is held back comes when it is let go, and nothi
   expect(toldAt(recording, 3, 14_000)).toBe('Confirmed');
 });
 
-test('each engine says what it is in its own words', () => {
+test('each engine says what it is in its own words', { tags: 'rest' }, () => {
   const saysOf = (engine: EngineName) => {
     const { knowledge, messages } = played(engine, { atMs: 4000, type: 'book', device: 0, place });
     const { own } = knowledge.at(-1)!;

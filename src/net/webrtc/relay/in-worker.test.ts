@@ -83,7 +83,7 @@ test(
 
 test(
   '[NET165] a Worker that does not start is started again for the next attempt',
-  { tags: 'rest' },
+  { tags: 'slow' },
   async () => {
     let started = 0;
     // The second is the dialler's, who then need not wait for its attempt to run out.

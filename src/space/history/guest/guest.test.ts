@@ -18,10 +18,12 @@ for (const interruption of interruptions)
     arrive({ interruption }),
   );
 for (const lie of lies.slice(1))
-  test(`[START3] the signer of a checkpoint with false ${lie} is named, and no word is lost`, rest, () =>
-    arrive({ lie }),
+  test(
+    `[START3] the signer of a checkpoint with false ${lie} is named, and no word is lost`,
+    { tags: 'slow' },
+    () => arrive({ lie }),
   );
-test('[START3] words on a false checkpoint outlast an erasure', rest, () =>
+test('[START3] words on a false checkpoint outlast an erasure', { tags: 'slow' }, () =>
   arrive({ seed: '127', past: 'compaction', lie: 'words', interruption: 'erasure' }),
 );
 test('[MAIL18] a guest starts from the checkpoint in a locked mailbox', rest, () =>

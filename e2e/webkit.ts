@@ -7,12 +7,15 @@ import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { pathOf } from '../scripts/programs.mjs';
-import { checkLog, reportPageError } from './page-errors.ts';
+import { reportPageError } from './page-errors.ts';
 import { freePort, listens } from './server.ts';
 import { expect } from './test.ts';
 import './writer.ts';
+
+declare global {
+  var uncaught: string[] | undefined;
+}
 
 /** Runs it in a process group that ends with our standard input, and so with this process. */
 function leashed(command: string, args: readonly string[], env: NodeJS.ProcessEnv = {}) {
@@ -26,6 +29,7 @@ export class WebKit {
   readonly #processes: ChildProcess[] = [];
   #home: string | undefined;
   #url = '';
+  #hasPage = false;
 
   async start(): Promise<void> {
     const home = (this.#home = await mkdtemp(join(tmpdir(), 'peerloom-webkit-')));
@@ -55,17 +59,11 @@ export class WebKit {
       GIO_USE_NETWORK_MONITOR: 'base',
       GIO_USE_PROXY_RESOLVER: 'dummy',
     });
-    // WebDriver has no event for an uncaught error, so the browser prints its console.
-    createInterface(driver.stdout).on('line', line => {
-      if (line.includes('CONSOLE JS ERROR')) reportPageError(line);
-      else checkLog(line);
-    });
+    driver.stdout.resume();
     this.#processes.unshift(driver);
     await expect.poll(() => listens(port)).toBe(true);
     this.#url = `http://127.0.0.1:${String(port)}/session`;
-    const args = ['--automation', '--enable-write-console-messages-to-stdout=true'];
-    const capabilities = { alwaysMatch: { 'webkitgtk:browserOptions': { args } } };
-    const { sessionId } = await this.#post<{ sessionId: string }>('', { capabilities });
+    const { sessionId } = await this.#post<{ sessionId: string }>('', { capabilities: {} });
     this.#url += `/${sessionId}`;
   }
 
@@ -81,10 +79,24 @@ export class WebKit {
     return this.#post('/execute/sync', { script: `return (${String(run)})()`, args: [] });
   }
   async goto(url: string): Promise<void> {
-    await this.#post('/url', { url });
+    await this.#navigate('/url', { url });
   }
   async reload(): Promise<void> {
-    await this.#post('/refresh', {});
+    await this.#navigate('/refresh', {});
+  }
+  /** WebDriver has no event for errors and no init script, so they are collected from the load event on. */
+  async #navigate(path: string, body: object): Promise<void> {
+    await this.#reportErrors();
+    await this.#post(path, body);
+    await this.evaluate(() => {
+      globalThis.uncaught = [];
+      addEventListener('error', ({ message }) => uncaught?.push(message));
+      addEventListener('unhandledrejection', ({ reason }) => uncaught?.push(String(reason)));
+    });
+    this.#hasPage = true;
+  }
+  async #reportErrors(): Promise<void> {
+    if (this.#hasPage) (await this.evaluate(() => globalThis.uncaught ?? [])).forEach(reportPageError);
   }
   text(): Promise<string | undefined> {
     return this.evaluate(() => globalThis.peerloom?.session.page.text());
@@ -118,6 +130,7 @@ export class WebKit {
   }
 
   async stop(): Promise<void> {
+    await this.#reportErrors().catch(reportPageError);
     for (const child of this.#processes.splice(0)) {
       child.stdin?.end();
       if (child.exitCode === null) await once(child, 'exit');

@@ -106,7 +106,17 @@ async function waiting(context: BrowserContext, link: string) {
   return { writer, screen, fetch };
 }
 
-test('a lost laptop comes back from a vault that was killed in between', async ({ browser, server }) => {
+test('a vault is set up in Settings, and gets what is written later', async ({ browser, server }) => {
+  const { ana, vault } = await setUp(server, browser);
+  await write(ana, ' Then sow.');
+  await bringUpToDate(vault);
+  expect(kinds()).toEqual(['whole', 'part']);
+});
+
+test('a lost laptop comes back from a vault that was killed in between @rest', async ({
+  browser,
+  server,
+}) => {
   const { ana, vault, peer, file, spaceLink, keepLink } = await setUp(server, browser);
   await write(ana, ' Then sow.');
   await expect(vault.locator('.state')).toContainText('Not there yet: 1 change.');

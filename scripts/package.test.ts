@@ -137,7 +137,7 @@ test('peerloom/yjs can be imported in Node, and brings no Yjs of its own', async
   }
 });
 
-describe('its API', () => {
+describe('its API', { tags: 'rest' }, () => {
   let reports: ReturnType<typeof apiReports>;
   const namesOf = (entry: string) => reports.find(({ title }) => title === entry)!.names;
   beforeAll(() => {

@@ -17,8 +17,8 @@ beforeAll(async () => {
 afterAll(() => sim?.remove());
 
 const swarms = [...scenarios, ...runtimeScenarios].filter(({ swarm }) => swarm !== undefined);
-/** One seed takes several seconds. */
-const LONG = new Set(['locks', 'mailbox', 'packs', 'year']);
+/** One seed takes several seconds, or another row has the same algorithm. */
+const SECOND_TIER = /^(?:locks|mailbox|packs|year|quorum-(?:5.*|regions|partial))$/;
 const describe = ({ invariant, message, command }) => `${invariant}: ${message}; ${command}`;
 
 /** Runs `seeds` seeds, none of which may break an invariant. */
@@ -33,7 +33,7 @@ async function runSwarm(row, seeds, minutes = row.swarm.minutes) {
 for (const row of swarms.filter(({ mustBreak }) => !mustBreak)) {
   test(
     `${row.name}: one seed keeps every invariant`,
-    { tags: LONG.has(row.name) ? 'rest' : [] },
+    { tags: SECOND_TIER.test(row.name) ? 'rest' : [] },
     async () => {
       // One seed need not reach everything that a swarm must.
       const { counts } = await runSwarm(row, 1, Math.min(row.swarm.minutes, 2));
@@ -47,7 +47,7 @@ for (const row of swarms.filter(({ mustBreak }) => !mustBreak)) {
 }
 
 for (const row of swarms.filter(({ mustBreak }) => mustBreak))
-  test(`${row.name}: a seed breaks "${row.invariant}"`, async () => {
+  test(`${row.name}: a seed breaks "${row.invariant}"`, { tags: 'rest' }, async () => {
     const range = { scenario: row.name, ...row.swarm, from: 0, processes: 1, stop: true };
     const sum = sumUp(await playSeeds(sim.script, range), range);
     expect(unexpected(sum, row).map(describe)).toEqual([]);

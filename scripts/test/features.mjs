@@ -46,7 +46,7 @@ export const FEATURES = [
   ['guest links', 'guests', 'src/guests/guests.test.ts [GUEST7] of two guests'],
   ['push notifications', 'app/push', 'src/app/push/ringing.test.ts'],
   ['Web Push', 'signaling-server/push', 'signaling-server/push/ringer.test.ts'],
-  ['vaults', 'app/vault', 'e2e/vault.spec.ts › a lost laptop comes back'],
+  ['vaults', 'app/vault', 'e2e/vault.spec.ts › a vault is set up'],
   ['the always-on replica', 'headless', 'headless/copied.test.ts [PEER6]'],
   ['released data, packs and checkpoints', 'space/history', 'src/space/released.test.ts a7ae960a: a forked log'],
   ['checking a student’s node', 'coursework', 'src/coursework/check.test.ts gossip without retries'],

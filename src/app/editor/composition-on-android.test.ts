@@ -1,3 +1,4 @@
+// @module-tag rest
 import { expect, test } from 'vitest';
 import '../../ui/tokens.css';
 import { compositionSuite, devtools } from './composition-suite.ts';

@@ -1,4 +1,5 @@
 /** Relayed links in a browser: their Worker, the real server, and WebRTC that finds no way. */
+// @module-tag rest
 import { afterEach, expect, test } from 'vitest';
 import { singleFrame } from '../../frames.ts';
 import { signalingPath } from '../../signaling.ts';

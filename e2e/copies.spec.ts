@@ -18,7 +18,7 @@ async function allowKeeping(page: Page, origin: string): Promise<void> {
   });
 }
 
-test('two full copies, one protected: on both screens, and what an absent one has @rest', async ({
+test('two full copies, one protected: on both screens, and what an absent one has @slow', async ({
   browser,
   server,
 }) => {

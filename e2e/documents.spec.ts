@@ -43,7 +43,7 @@ async function addCards(page: Page, to: string, ...titles: readonly string[]): P
   }
 }
 
-test('pages are made, named by their first line, renamed, ordered, deleted and restored; a reload comes back to the one that was open @rest', async ({
+test('pages are made, named by their first line, renamed, ordered, deleted and restored; a reload comes back to the one that was open @slow', async ({
   browser,
   server,
 }) => {

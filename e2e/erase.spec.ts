@@ -102,7 +102,7 @@ for (const [screen, width, tag] of [
     },
   );
 
-test('a comment and a picture stay, without the password that stood beside them @rest', async ({
+test('a comment and a picture stay, without the password that stood beside them @slow', async ({
   browser,
   server,
 }) => {

@@ -88,7 +88,7 @@ test('a tab meets the others once the code for links loads @rest', async ({ brow
   await bo.shows('Hello.');
 });
 
-test('a waiting guest gets the whole waiting screen once its parts load @rest', async ({
+test('a waiting guest gets the whole waiting screen once its parts load @slow', async ({
   browser,
   context,
   server,

@@ -512,33 +512,35 @@ test('a father answers for two, a member is led to the app, and the chosen date 
 });
 
 for (const commit of ['a7ae960a', 'faf9f73f'])
-  test(`a guest with a page of ${commit} is confirmed, keeps her place on today’s page, and sees its change @rest`, async ({
-    browser,
-    startServer,
-    folder,
-  }, info) => {
-    const ana = await member(browser, (await startServer(['--mailboxes', folder])).url, 'Ana');
-    const link = await makeShifts(ana);
-    const pia = await phone(browser, 'about:blank');
-    await pia.route(/guest\.html|assets/, route =>
-      route.fulfill({ path: join(releasedPath(commit, 'app'), new URL(route.request().url()).pathname) }),
-    );
-    await pia.goto(link);
-    await ask(pia, 'Pia', 'Grill');
-    await expect(main(pia)).toContainText('Confirmed.');
-    await pia.unrouteAll();
-    await comesToSay(pia, 'Add to calendar');
-    const askedMs = performance.now();
-    await button(pia, /^Book: Cakes/).tap();
-    await expect(pia.getByText('The place is yours')).toHaveCount(2);
-    info.annotations.push({
-      type: 'confirmed after ms',
-      description: (performance.now() - askedMs).toFixed(0),
-    });
-    await choose(ana.page, /Grill.*: more/, 'Delete');
-    await expect(ana.page.getByRole('dialog')).toContainText('Guests see it only when they open their link');
-    await button(ana.page, 'Delete it').click();
-    await comesToSay(pia, 'is no longer offered');
-    await expect(main(pia)).toContainText('Grill');
-    await look(pia, 'guest-deleted');
-  });
+  test(
+    `a guest with a page of ${commit} is confirmed, keeps her place on today’s page, and sees its change`,
+    { tag: commit === 'faf9f73f' ? '@rest' : '@slow' },
+    async ({ browser, startServer, folder }, info) => {
+      const ana = await member(browser, (await startServer(['--mailboxes', folder])).url, 'Ana');
+      const link = await makeShifts(ana);
+      const pia = await phone(browser, 'about:blank');
+      await pia.route(/guest\.html|assets/, route =>
+        route.fulfill({ path: join(releasedPath(commit, 'app'), new URL(route.request().url()).pathname) }),
+      );
+      await pia.goto(link);
+      await ask(pia, 'Pia', 'Grill');
+      await expect(main(pia)).toContainText('Confirmed.');
+      await pia.unrouteAll();
+      await comesToSay(pia, 'Add to calendar');
+      const askedMs = performance.now();
+      await button(pia, /^Book: Cakes/).tap();
+      await expect(pia.getByText('The place is yours')).toHaveCount(2);
+      info.annotations.push({
+        type: 'confirmed after ms',
+        description: (performance.now() - askedMs).toFixed(0),
+      });
+      await choose(ana.page, /Grill.*: more/, 'Delete');
+      await expect(ana.page.getByRole('dialog')).toContainText(
+        'Guests see it only when they open their link',
+      );
+      await button(ana.page, 'Delete it').click();
+      await comesToSay(pia, 'is no longer offered');
+      await expect(main(pia)).toContainText('Grill');
+      await look(pia, 'guest-deleted');
+    },
+  );

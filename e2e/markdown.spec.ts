@@ -80,7 +80,7 @@ async function pastePicture(page: Page): Promise<void> {
   });
 }
 
-test('a pasted picture travels, is shown by its words, outlives a reload, and comes from nobody’s server @rest', async ({
+test('a pasted picture travels, is shown by its words, outlives a reload, and comes from nobody’s server @slow', async ({
   browser,
   server,
 }) => {

@@ -85,7 +85,7 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const)
     expect(ana.errors).toEqual([]);
   });
 
-test('after a short split, a tick is there once, and both see competing values marked until one picks @rest', async ({
+test('after a short split, a tick is there once, and both see competing values marked until one picks @slow', async ({
   browser,
   server,
 }) => {

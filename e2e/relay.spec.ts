@@ -29,7 +29,7 @@ async function metric(server: AppServer, name: string): Promise<number> {
   return Number(new RegExp(`^peerloom_signaling_${name} (\\d+)$`, 'm').exec(text)?.[1]);
 }
 
-test('a guest without WebRTC writes through the server, is shown so, and a cut link stays cut @rest', async ({
+test('a guest without WebRTC writes through the server, is shown so, and a cut link stays cut @slow', async ({
   browser,
   server,
 }) => {

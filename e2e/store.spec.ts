@@ -163,7 +163,7 @@ test('a second tab reads after a token, waits for a lock, and decides once the f
 for (const commit of ['5d9ce444', 'c81ba9bf', 'c55d35de', 'a7ae960a', 'faf9f73f'])
   test(
     `a tab of ${commit} decides transactions, follows them as a voter, and still books`,
-    { tag: commit === 'faf9f73f' ? '@rest' : '@slow' },
+    { tag: '@slow' },
     async ({ browser }) => {
       const port = library.sparePort();
       const distDir = releasedPath(commit, 'app');

@@ -92,7 +92,7 @@ for (const [version, commit] of [
 ] as const)
   test(
     `beside a tab of version ${version}, copies converge and both versions’ repairs come to rest`,
-    { tag: version === '1.2' ? '@rest' : '@slow' },
+    { tag: '@slow' },
     async ({ browser, startServer }) => {
       test.setTimeout(60_000 * (rounds + 1));
       const port = await freePort();

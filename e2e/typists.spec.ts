@@ -10,7 +10,7 @@ import { Writer, allEqual } from './writer.ts';
 for (let seed = 1; seed <= 20; seed++)
   test(
     `what people type at the same time stays whole, with seed ${String(seed)}`,
-    { tag: seed === 1 ? '@rest' : '@slow' },
+    { tag: '@slow' },
     async ({ browser, server }) => {
       test.setTimeout(600_000);
       expect(await runScenario(realPeers(browser, server.url), seed)).toBeUndefined();

@@ -19,7 +19,8 @@ export class PeerProcess {
     this.#leash = spawn(process.execPath, [
       'scripts/leash.mjs',
       ...node,
-      'headless/peerloom-peer.mjs',
+      // From its sources, a start takes several seconds of CPU time.
+      'dist-node/peerloom-peer.js',
       ...args,
     ]);
     for (const stream of [this.#leash.stdout, this.#leash.stderr])

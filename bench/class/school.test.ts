@@ -5,7 +5,7 @@ import { RelayLoad } from './school.ts';
 
 test(
   'thirty relayed typists behind one address stay within the default limits for an hour',
-  { tags: 'rest', timeout: 600_000 },
+  { tags: 'slow', timeout: 600_000 },
   () => {
     const classroom = new Classroom({ present: 30, typing: 30 });
     classroom.scene.run(2000);

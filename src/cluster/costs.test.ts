@@ -9,7 +9,7 @@ afterEach(() => network.close());
 
 describe.each(protocolNames)('%s', protocol => {
   const options = { name: 'test', protocol, size: 1, member: 1 };
-  const tags = protocol === 'pbft' || protocol === 'chain' ? 'rest' : 'slow';
+  const tags = protocol === 'chain' ? 'rest' : 'slow';
 
   test('the disk stays below five times the live data plus 30 MB', { tags }, async () => {
     const space = await network.open('ana');

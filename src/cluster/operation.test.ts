@@ -21,7 +21,7 @@ const joinAll = (spaces: Space[], protocol: ProtocolName, options?: Partial<Clus
 
 describe.each(protocolNames)('%s', protocol => {
   const size = protocol === 'pbft' || protocol === 'tendermint' ? 4 : 3;
-  const tags = ['raft', 'quorum', '2pc'].includes(protocol) ? 'rest' : 'slow';
+  const tags = protocol === 'raft' ? 'rest' : 'slow';
 
   test('thousands of puts at once succeed, also on one key, and are listed', { tags }, async () => {
     const onEvent = vi.fn();

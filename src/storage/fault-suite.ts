@@ -56,7 +56,7 @@ export function faultSuite(
     test.each([
       ['a flipped bit', flipped],
       ['a torn tail', (bytes: Uint8Array, bit: number) => bytes.slice(0, bit >> 3)],
-    ])('[STORE18] %s is never read as data', { tags: 'rest' }, async (_, damage) => {
+    ])('[STORE18] %s is never read as data', { tags: 'slow' }, async (_, damage) => {
       const random = new SeededRandom(1);
       const sound = medium.newLocation();
       // In two runs, so that LevelDB has a table and a log.

@@ -93,6 +93,9 @@ test('remove someone, back up, lose every device: a fresh one has the bookings, 
   await expect(fresh.deciding).toContainText('Restored from a backup');
 
   await bo.book('Friday');
+  await expect(bo.wish('Friday')).toContainText('Requested');
+  await button(fresh.page, 'They’re gone for good…').click();
+  await button(fresh.page, 'Confirm here from now on').click();
   await expect(bo.wish('Friday')).toHaveText('Confirmed');
   await expect(fresh.deciding).toContainText('You confirm bookings.');
   expect((await fresh.group())?.epoch).toBeGreaterThan(epoch);

@@ -6,7 +6,7 @@
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { habits, type Habit } from '../../src/sim/consensus/habits.ts';
-import { waitsOf, type Waits } from '../../src/sim/consensus/waits.ts';
+import { waitsOf, type Setting, type Waits } from '../../src/sim/consensus/waits.ts';
 import { quantile, wholeOption, type Target } from '../report.ts';
 import { errorMessage } from '../../src/base/errors.ts';
 
@@ -52,11 +52,12 @@ function timeOf(ms: number): string {
   return `${String(Math.round(ms / unitMs))} ${unit}`;
 }
 
-function waitsOfAll(habit: Habit, seeds: number, days: number): Waits {
-  const all: Waits = { own: [], carried: [], inHand: [] };
+function waitsOfAll(habit: Habit, seeds: number, days: number, setting?: Setting): Waits {
+  const all: Waits = { own: [], carried: [], inHand: [], guests: [] };
   for (let seed = 0; seed < seeds; seed++) {
-    const waits = waitsOf(String(seed), habit, days);
-    for (const way of ['own', 'carried', 'inHand'] as const) for (const ms of waits[way]) all[way].push(ms);
+    const waits = waitsOf(String(seed), habit, days, setting);
+    for (const way of ['own', 'carried', 'inHand', 'guests'] as const)
+      for (const ms of waits[way]) all[way].push(ms);
   }
   return all;
 }
@@ -77,6 +78,14 @@ function main(): void {
         columnOf('carried by all', carried),
         columnOf('and 3 in hand', inHand),
         columnOf('always-on copy', always.own),
+        ...(['founder', 'most-active', 'majority', 'moving'] as const).flatMap(confirmer => {
+          const waits = waitsOfAll(habit, seeds, days, { hasMailbox: true, confirmer });
+          return [
+            columnOf(`mailbox, ${confirmer}: members`, waits.carried),
+            columnOf(`mailbox, ${confirmer}: tickets in hand`, waits.inHand),
+            columnOf(`mailbox, ${confirmer}: guests`, waits.guests),
+          ];
+        }),
       ];
       const [first] = columns;
       const least = leastSoon[habit.name];
@@ -90,15 +99,15 @@ function main(): void {
   if (values.json)
     process.stdout.write(`${JSON.stringify({ suite: 'visits', seeds, days, rows, targets })}\n`);
   else {
-    const names = rows[0]?.columns.map(({ name }) => name) ?? [];
+    const names = rows.map(({ habit }) => habit);
     const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |\n`;
     process.stdout.write(`${String(seeds)} seeds of ${String(days)} days: within 10 s / median / p90\n\n`);
     process.stdout.write(line(['', ...names]) + line(['', ...names].map(() => '---')));
-    for (const { habit, columns } of rows) {
-      const cells = columns.map(
-        ({ soon, medianMs, p90Ms }) => `${soon.toFixed(0)} % / ${timeOf(medianMs)} / ${timeOf(p90Ms)}`,
-      );
-      process.stdout.write(line([habit, ...cells]));
+    for (const [at, { name }] of rows[0]?.columns.entries() ?? []) {
+      const cells = rows
+        .flatMap(({ columns }) => columns[at] ?? [])
+        .map(({ soon, medianMs, p90Ms }) => `${soon.toFixed(0)} % / ${timeOf(medianMs)} / ${timeOf(p90Ms)}`);
+      process.stdout.write(line([name, ...cells]));
     }
     for (const { name, value, limit, holds } of targets)
       if (!holds) process.stdout.write(`${name}: ${String(value)}, at most ${String(limit)}\n`);

@@ -30,7 +30,7 @@ export const yearPlants = [
   assertionIn('group', 0, 'space/services/group', '#join(seat: Seat, fence?: SeatFence): void {'),
   assertionIn('decisions', 0, 'space/services/decisions', 'tick(): void {'),
   assertionIn('bookings', 0, 'space/services/bookings', '#recordDeciders(): void {'),
-  assertionIn('takeover', 0, 'space/services/takeover', '#replacesOriginal(): boolean {'),
+  assertionIn('takeover', 0, 'space/services/takeover', '#replacesRemoved(): boolean {'),
   assertionIn('names', 0, 'space/services/names', 'flush(): void {'),
   plant(
     'seat-without-fence',
@@ -61,6 +61,25 @@ export const yearPlants = [
     '!isOver &&',
     "!Array.isArray(document.root.get('closed')) &&",
   ]),
+  plant(
+    'glance-gives-deciding-away',
+    0,
+    'a hidden tab hands deciding to anybody',
+    'src/consensus/voters/policy.ts',
+    ['allowed?.includes(device) ?? true', 'true'],
+  ),
+  plant('visitors-hold-tickets', 0, 'absent members keep free places', 'src/bookings/places-alike.ts', [
+    'hasOfflineSignUp(document) &&',
+    '',
+  ]),
+  plant(
+    'clock-cancels-booking',
+    0,
+    'a clock that is ahead cancels a guest’s booking',
+    'src/guests/members/sheet.ts',
+    ["past === 'with-past' ?", 'false ?'],
+    [' && !isKept(name, resource)', ''],
+  ),
   plant('pointer-moves-early', 17, 'a code leads to the new mailbox before that is filled', HANDOVER, [
     'this.#phase.pointers : new Set()',
     'pointers : pointers',
@@ -143,14 +162,14 @@ export const yearPlants = [
     5665,
     'one meeting of three ends booking through the mailbox',
     'src/space/services/bookings.ts',
-    ['setMeetsRarely(this.usesMailbox)', 'setMeetsRarely(false)'],
+    ['handlesSheets = true', 'handlesSheets = false'],
   ),
   plant(
     'waits-for-removed',
     920,
     'bookings wait for a decider that was removed',
     'src/space/services/takeover.ts',
-    ["? 'removed' :", '? undefined :'],
+    ['this.#replacesRemoved() ?', 'false ?'],
   ),
   plant(
     'no-lineage',

@@ -9,7 +9,7 @@ import type { SyncStatus } from '../replica/status.ts';
 import { hasAnswer, readAnswer, type Answer } from './answers.ts';
 import { readWishes, type Wish } from './booking-sheet.ts';
 import { noteConflicts, unnoted } from './conflicts.ts';
-import { isOnline, type Asker, type Sheets, type Timers } from './desk-ports.ts';
+import type { Asker, Sheets, Timers } from './desk-ports.ts';
 import { PlacesAlike } from './places-alike.ts';
 import { needsDecision, SheetDesk } from './sheet-desk.ts';
 import { moveUp } from './waiting-list.ts';
@@ -105,12 +105,11 @@ export class WishDesk {
       .list()
       .flatMap(({ documentId }) => readWishes(this.#sheets.valuesOf(documentId).document, documentId));
   }
-  /** Whether an online device waits for a decision; with `byAnybody`, also an absent one. */
-  isAwaited(stateOf: (wish: string) => WishState | undefined, byAnybody = false): boolean {
+  /** Whether any request waits for a decision. */
+  isAwaited(stateOf: (wish: string) => WishState | undefined): boolean {
     return this.wishes().some(wish => {
       const state = stateOf(wish.name);
-      const counts = byAnybody || isOnline(this.#asker, wish.deviceId);
-      return counts && needsDecision(wish, state) && !(wish.isWithdrawn && state === undefined);
+      return needsDecision(wish, state) && !(wish.isWithdrawn && state === undefined);
     });
   }
 

@@ -4,12 +4,12 @@ import type { MailboxFailure } from '../mailbox/ports.ts';
 import {
   cleanGuestName,
   isSameName,
-  nodeHashOf,
   parseAnswer,
   requestKeyOf,
   type GuestAnswer,
   type GuestRequest,
 } from './answer.ts';
+import { recount, undecidedFor } from './forecast.ts';
 import { encodeFragment, inboxTokenOf, keyBytes, viewTokenOf, type LinkKeys, type Tools } from './keys.ts';
 import { fetchParts, HostFailure, idOf, signPut, store, type Host } from './parts.ts';
 import {
@@ -84,16 +84,8 @@ export class GuestClient {
   /** Other people's undecided requests for this slot (GUEST15). */
   waitingFor(item: string): GuestRequest[] {
     const own = receiptKeyOf(this.person.id);
-    const receipts = this.view?.receipts ?? {};
-    const received = Object.entries(receipts).flatMap(([guest, { requests = [] }]) =>
-      requests.flatMap(one =>
-        one.state === 'received' ? { ...one, guest, item: one.shownAs ?? one.item } : [],
-      ),
-    );
-    const sent = this.#queue.entries.filter(({ guest, since }) => (receipts[guest]?.revision ?? 0) < since);
-    return [...received, ...sent].filter(
-      one => one.guest !== own && nodeHashOf(one.item) === nodeHashOf(item),
-    );
+    const all = this.view ? undecidedFor(this.view, this.#queue.entries, item) : [];
+    return all.filter(({ guest }) => guest !== own);
   }
 
   /** Fetches the view, and sends the answers that the inbox lacks (GUEST9). */
@@ -159,13 +151,22 @@ export class GuestClient {
   }
   #exchange(): Promise<void> {
     return this.#attempt(async () => {
-      if (this.state !== 'ended') await this.#fetchView();
+      const wasSheet = this.view?.content.kind === 'sheet';
+      if (wasSheet) await this.#fetchLine();
+      else if (this.state !== 'ended') await this.#fetchView();
       const { view } = this;
       if (view === undefined || view.content.kind === 'page') return;
       await this.#fetchInbox(view);
-      if (view.content.kind === 'sheet') await this.#queue.fetch();
+      if (!wasSheet && view.content.kind === 'sheet') await this.#queue.fetch();
       for (const person of this.people) await this.#send(view, person);
     });
+  }
+
+  /** GUEST18. */
+  async #fetchLine(): Promise<void> {
+    await this.#queue.fetch();
+    await this.#fetchView();
+    for (const person of this.people) if (this.view) recount(person, this.view, this.#queue.entries);
   }
 
   async #fetchView(): Promise<void> {
@@ -239,7 +240,11 @@ export class GuestClient {
     const put = signPut(this.#ports.curves, ownerSecret, inboxTokenOf(this.#link), bytes);
     await store(this.#ports.host, put);
     person.sent = { part: idOf(put), answer };
-    if (requests.some(({ state }) => state === 'unsent'))
-      for (const bell of view.bells ?? []) this.#ports.ring?.(bell);
+    const fresh = requests.flatMap(({ state, since }) => (state === 'unsent' ? since : []));
+    if (fresh.length === 0) return;
+    for (const bell of view.bells ?? []) this.#ports.ring?.(bell);
+    // A request that the host had lost has a new place in line.
+    person.rivals = new Map([...person.rivals].filter(([since]) => !fresh.includes(since)));
+    await this.#fetchLine();
   }
 }

@@ -26,7 +26,7 @@ export interface ShownRequest extends Omit<ReceivedRequest, 'state'> {
   readonly state: RequestState | 'unsent' | 'sent' | 'cancelling';
 }
 
-/** One value for the link, so that an ending deletes it whole. It has a line for each guest: the id, then the answer. */
+/** One value for the link, so that an ending deletes it whole. A line is a tag, a guest's id and a value. Answers have no tag. */
 export const answersKeyOf = ({ publisher }: LinkKeys): string => `peerloom/guest/answers/${toHex(publisher)}`;
 
 export class GuestPerson {
@@ -108,14 +108,30 @@ export class GuestPerson {
 
   /** As this browser has stored it. */
   get own(): GuestAnswer {
-    return (
-      parseAnswer(this.#lines.find(line => line.startsWith(this.id))?.slice(this.id.length) ?? '') ??
-      blankAnswer
-    );
+    return parseAnswer(this.#read('')) ?? blankAnswer;
   }
   remember(answer: GuestAnswer): void {
-    const others = this.#lines.filter(line => !line.startsWith(this.id));
-    this.#storage.set(this.#answersKey, [...others, this.id + JSON.stringify(answer)].join('\n'));
+    this.#write('', JSON.stringify(answer));
+  }
+
+  /** By `since`: the fewest rivals that were counted for each request that is only sent (GUEST18). */
+  get rivals(): ReadonlyMap<number, number> {
+    const pairs = [...this.#read('rivals ').matchAll(/(\d+),(\d+)/g)];
+    return new Map(pairs.map(([, since, count]) => [Number(since), Number(count)]));
+  }
+  set rivals(rivals: ReadonlyMap<number, number>) {
+    this.#write('rivals ', [...rivals].join(' '));
+  }
+
+  #read(tag: string): string {
+    const prefix = tag + this.id;
+    return this.#lines.find(line => line.startsWith(prefix))?.slice(prefix.length) ?? '';
+  }
+  #write(tag: string, value: string): void {
+    if (value === this.#read(tag)) return;
+    const prefix = tag + this.id;
+    const others = this.#lines.filter(line => !line.startsWith(prefix));
+    this.#storage.set(this.#answersKey, [...others, prefix + value].join('\n'));
   }
   get #lines(): string[] {
     return this.#storage.get(this.#answersKey)?.split('\n') ?? [];

@@ -30,6 +30,8 @@ export type RequestState = 'received' | 'confirmed' | 'taken' | 'refused' | 'can
 
 export interface ReceivedRequest extends GuestRequest {
   readonly state: RequestState;
+  /** While it is `received`: how many undecided requests before it may get its place (GUEST18). */
+  readonly ahead?: number | undefined;
   /** The id of its slot now, if that is another. */
   readonly shownAs?: string;
   /** The title that its guest saw, if the slot was changed or deleted since. */
@@ -102,6 +104,8 @@ export interface View {
 
 export const isClosed = ({ content }: View): boolean => content.kind === 'poll' && content.isClosed;
 
+/** The receipt that lists members' undecided requests. Versions before 1.3 count it, and do not publish it. */
+export const membersReceiptKey = 'members';
 export const receiptKeyOf = (guestId: string): string => guestId.slice(-14);
 /** Enough of the latest parts' ids to count the answers that wait. */
 export const marksOf = (parts: readonly Part[]): string[] =>

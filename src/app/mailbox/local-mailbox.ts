@@ -3,6 +3,7 @@ import { promisesOf } from '../../space/mailbox/promises.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
 import type { NamesService } from '../../space/services/names.ts';
+import { endsWithin } from '../../space/until.ts';
 import type { MailboxSession, MailboxView } from '../session/mailbox-session.ts';
 import type { SpaceShelf } from '../session/shelf-session.ts';
 import { pageServers } from '../session/page-servers.ts';
@@ -18,6 +19,8 @@ export { tabMailbox } from '../../space/tab/tab-mailbox.ts';
 
 /** The device's other spaces are looked after this long after opening, and then so often. */
 const othersMs = { first: 3000, every: 120_000 };
+/** They wait for the open space's own mailbox, but no longer than this. */
+const ownFirstMs = 20_000;
 
 /** In the root of the catalogue: the first Share was answered with no. */
 const declinedKey = 'mailboxDeclined';
@@ -59,7 +62,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     session.catalogue.subscribe(loadAdmins);
     loadAdmins();
     markNews(runtime.spaceId, false);
-    void this.sync().then(() => this.#startVisits());
+    void endsWithin(runtime.platform, ownFirstMs, this.sync()).then(() => this.#startVisits());
   }
 
   override setOn(isOn: boolean): void {

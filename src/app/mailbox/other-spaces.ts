@@ -1,9 +1,9 @@
 /**
- * While a tab is open, the device's other spaces exchange changes with their mailboxes too. A look at a
- * mailbox's list of parts is cheap. Only if that has changed, or the space was open since, is its
- * replica opened, without links and without a member in its group.
+ * While a tab is open, it serves the device's other spaces too (GUEST19). Listing a space's mailbox and its
+ * guests' inboxes is cheap. Only if one has changed, or the space was open since, is its replica opened, without links.
  */
-import { toHex, utf8 } from '../../base/bytes.ts';
+import { fromHex, toHex, utf8 } from '../../base/bytes.ts';
+import { inboxTokensOf, serveUnattended } from '../../guests/members/unattended.ts';
 import { mailboxKeysOf } from '../../mailbox/keys.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Network } from '../../space/runtime/platform.ts';
@@ -35,6 +35,13 @@ const rekeyWithinMs = 10_000;
 /** Each lock leads to another mailbox. */
 const locksFollowedMax = 3;
 
+/** What a visit has dealt with. */
+interface Seen {
+  /** Of the mailbox and the inboxes. */
+  readonly partIds: readonly string[];
+  readonly inboxes: readonly Uint8Array[];
+}
+
 /** By server. They remember the lists, so a look costs what has changed. */
 const clients = new Map<string, HostClient>();
 
@@ -63,11 +70,21 @@ async function visitIfDue(profiles: ProfileStore, record: SpaceRecord): Promise<
   const { spaceId, openedMs } = record;
   const holder = await holderOf(webLocks, slotLockOf(spaceId, 0));
   if (holder === 'running' || holder === 'unfenced') return;
-  const markOf = (ids: readonly string[]): string =>
-    toHex(nobleCrypto.sha256(utf8(`${String(openedMs)} ${ids.toSorted().join()}`)));
-  const [mark, ids] = [visitMarkOf(spaceId), await partIdsOf(record)];
+  const markOf = ({ partIds, inboxes }: Seen): string =>
+    [
+      toHex(nobleCrypto.sha256(utf8(JSON.stringify([openedMs, partIds.toSorted()])))),
+      ...inboxes.map(toHex),
+    ].join(' ');
+  const mark = visitMarkOf(spaceId);
+  const inboxes =
+    mark
+      ?.match(/[0-9a-f]{64}/g)
+      ?.slice(1)
+      .map(fromHex) ?? [];
+  const { token } = mailboxKeysOf(nobleCrypto, (await load.spaceLocks()).keysOf(record).storage);
+  const partIds = await partIdsIn([token, ...inboxes]);
   // Most spaces have no mailbox.
-  if (mark === markOf(ids) || (mark === undefined && ids.length === 0)) return;
+  if (mark === markOf({ partIds, inboxes }) || (mark === undefined && partIds.length === 0)) return;
   const slot = await claimSlot(webLocks, spaceId);
   try {
     if (slot === undefined) return;
@@ -78,15 +95,17 @@ async function visitIfDue(profiles: ProfileStore, record: SpaceRecord): Promise<
       { profiles, record: (await profiles.space(spaceId)) ?? record, slot, stored },
       noNetwork,
     );
-    const partIds = await exchange(runtime).finally(() => runtime.close());
-    if (partIds !== undefined && runtime.replica.status().whole) setVisitMark(spaceId, markOf(partIds));
+    const seen = await exchange(runtime).finally(() => runtime.close());
+    if (seen !== undefined && runtime.replica.status().whole) setVisitMark(spaceId, markOf(seen));
   } finally {
     slot?.release();
   }
 }
 
-async function partIdsOf(record: SpaceRecord): Promise<string[]> {
-  const { token } = mailboxKeysOf(nobleCrypto, (await load.spaceLocks()).keysOf(record).storage);
+const partIdsIn = async (tokens: readonly Uint8Array[]): Promise<string[]> =>
+  (await Promise.all(tokens.map(partIdsOf))).flat();
+
+async function partIdsOf(token: Uint8Array): Promise<string[]> {
   // Only a space that somebody opens keeps its mailbox from expiring.
   const look = { type: 'fetch', token, isVisit: false, wantsBytes: false, known: [] } as const;
   for (const server of pageServers()) {
@@ -100,8 +119,8 @@ async function partIdsOf(record: SpaceRecord): Promise<string[]> {
   return [];
 }
 
-/** Resolves with the mailbox's parts, if nothing is left to do. */
-async function exchange(runtime: SpaceRuntime): Promise<string[] | undefined> {
+/** Undefined if something is left to do. */
+async function exchange(runtime: SpaceRuntime): Promise<Seen | undefined> {
   const { driver, locks } = runtime;
   await runtime.start();
   listAnswerable(runtime);
@@ -118,13 +137,26 @@ async function exchange(runtime: SpaceRuntime): Promise<string[] | undefined> {
       const { failure } = await mailbox.sync();
       noteNews();
       if (!(await within(webSystem, rekeyWithinMs, driver, () => !locks.state.isMoving))) break;
-      if (replica === runtime.replica)
-        return failure === undefined || failure === 'locked' ? mailbox.partIds : undefined;
+      if (replica !== runtime.replica) continue;
+      if (failure === 'locked') return { partIds: mailbox.partIds, inboxes: [] };
+      return failure === undefined ? await serve(runtime, mailbox).finally(noteNews) : undefined;
     }
     return undefined;
   } finally {
     mailbox.close();
   }
+}
+
+async function serve(runtime: SpaceRuntime, mailbox: MailboxService): Promise<Seen | undefined> {
+  const inboxes = inboxTokensOf(runtime);
+  // Listed first, so that an answer which arrives during the visit causes another.
+  const answerIds = await partIdsIn(inboxes);
+  const before = runtime.replica.delivered.length;
+  const { hasNewAnswers, isDone } = await serveUnattended(runtime, mailbox);
+  if (hasNewAnswers) markNews(runtime.spaceId, true);
+  // A member's request may have come with the last fetch.
+  if (!isDone || hasOthersEdits(runtime.replica, before)) return undefined;
+  return { partIds: [...mailbox.partIds, ...answerIds], inboxes };
 }
 
 function hasOthersEdits(replica: Replica, from: number): boolean {

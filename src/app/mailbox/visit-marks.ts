@@ -1,6 +1,6 @@
 /**
  * For each space with a mailbox, how things stood after its last visit in the background; empty while
- * one is due. In `localStorage`, where all tabs see it.
+ * one is due. In `localStorage`, where all tabs see it. A mark is a hash, followed by the tokens of the guests' inboxes.
  */
 import type { SpaceId } from '../../base/ids.ts';
 

@@ -78,6 +78,9 @@ export class LocalGroup implements GroupSession {
     return () => this.#subscribers.delete(notify);
   }
 
+  get confirmers(): GroupSession['confirmers'] {
+    return this.#joined?.group.confirmers;
+  }
   get tabInTheWay(): GroupSession['tabInTheWay'] {
     return this.#joined?.group.tabInTheWay;
   }

@@ -380,6 +380,13 @@ export class LocalSession implements SpaceSession {
   guestLinks(): readonly GuestLink[] {
     return liveLinks(this.catalogue.document, this.replica.gate);
   }
+  hasAllRequests(documentId: DocumentId): boolean {
+    const { isOn, isFetched, isCurrent, failure } = this.mailbox?.status ?? {};
+    if (!isOn || !isFetched || !isCurrent || failure !== undefined || !this.replica.isOnline) return false;
+    return this.guestLinks().every(
+      link => link.documentId !== documentId || this.#guests?.statusOf(link) === 'published',
+    );
+  }
   async guests(): Promise<GuestService> {
     const [{ serveGuestsInTab }, mailboxCode, decisions] = await Promise.all([
       whenLoaded('guests'),

@@ -12,7 +12,7 @@ import { repairAfterMerge } from '../documents/repairs.ts';
 import { addToReview, closeEntry, readReview } from '../../workspace/model/review.ts';
 import { lossesIn, untypedKeyOf } from '../merge/losses.ts';
 import { openEntries } from '../merge/open-entries.ts';
-import { PersonCopies } from '../../workspace/model/person-copies.ts';
+import { PersonCopies } from '../../space/persons/person-copies.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { LocalGroup } from './local-group.ts';

@@ -2,6 +2,7 @@
 import type { DeviceId } from '../../base/ids.ts';
 import type { Decisions } from '../../bookings/booking-sheet.ts';
 import type { GroupView, RecoveryRefusal } from '../../replica/group/view.ts';
+import type { ConfirmerService } from '../../space/services/confirmers.ts';
 import type { TabInTheWay } from '../../space/services/first-seat.ts';
 
 /** Which devices belong to the same person. A change shows once the group has committed it. */
@@ -32,6 +33,8 @@ export interface PersonSession {
 export interface GroupSession extends Decisions {
   /** Another tab of this browser has the device's vote, and cannot be made to give it up. */
   readonly tabInTheWay?: TabInTheWay | undefined;
+  /** Who confirms bookings. Undefined until the group's code is loaded. */
+  readonly confirmers?: Pick<ConfirmerService, 'status' | 'choose'> | undefined;
   view(): GroupView | undefined;
   /** Called when the view or a decision changed. */
   subscribe(notify: () => void): () => void;

@@ -152,6 +152,8 @@ export interface SpaceSession {
   isSlowed?(): boolean;
   /** Those that have not ended. */
   guestLinks?(): readonly GuestLink[];
+  /** The mailbox and this sheet's inboxes were read after its last change. */
+  hasAllRequests?(documentId: DocumentId): boolean;
   guests?(): Promise<GuestService>;
   /** For features that run services of their own. */
   readonly runtime?: SpaceRuntime;

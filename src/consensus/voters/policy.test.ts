@@ -37,6 +37,8 @@ class Group {
   configuration: Configuration;
   readonly proposed: ConfigurationChange[] = [];
   nowMs = 0;
+  /** The members on the chosen person's devices. */
+  chosen: MemberId[] | undefined;
   #leader: MemberId = 0;
   #policy = new VoterPolicy(0);
 
@@ -52,7 +54,11 @@ class Group {
         this.#leader = incoming.find(isUp) ?? 0;
         this.#policy = new VoterPolicy(this.#leader, bounds);
       }
-      const change = this.#policy.decide(this.nowMs, this.configuration, candidates, false);
+      const sole = this.chosen && {
+        chosen: this.chosen.map(one => tab(one).device),
+        own: [tab(this.#leader).device],
+      };
+      const change = this.#policy.decide(this.nowMs, this.configuration, candidates, false, sole);
       if (change === undefined) continue;
       this.proposed.push(change);
       const changed = changeConfiguration(this.configuration, change);
@@ -258,3 +264,25 @@ test(
     );
   },
 );
+
+test('[VOTE11] deciding moves only among one person’s devices, or to an always-on copy', () => {
+  const group = new Group([1]);
+  group.chosen = [1, 4];
+  const lesson = [tab(1, { isVisible: false }), tab(2, hours(9)), tab(3)];
+  group.pass(5000, lesson);
+  expect(group.voters).toEqual([1]);
+  group.pass(5000, [...lesson, tab(4)]);
+  expect(group.voters).toEqual([4]);
+  group.pass(9000, [...lesson, tab(4), tab(5, server)]);
+  expect(group.voters).toEqual([5]);
+});
+
+test.each([[[1]], [[1, 2, 3]]])('[VOTE12] the voters %j stay until the chosen person is there', voters => {
+  const group = new Group(voters);
+  group.chosen = [4];
+  const others = [tab(1, { isVisible: false }), tab(2), tab(3)];
+  group.pass(5000, others);
+  expect(group.voters).toEqual(voters);
+  group.pass(3000, [...others, tab(4)]);
+  expect(group.voters).toEqual([4]);
+});

@@ -30,6 +30,14 @@ export interface Candidate {
   readonly thereMinutes: number;
 }
 
+/** One person decides (VOTE11). */
+export interface SoleVoter {
+  /** That person's devices. */
+  readonly chosen: readonly string[];
+  /** Those of the leader's person, who keeps the vote until one of `chosen` is there. */
+  readonly own: readonly string[];
+}
+
 export interface PolicyBounds {
   readonly stableMs: number;
   readonly lagMax: number;
@@ -61,6 +69,8 @@ const votersMax = 3;
  * been there less than the inverse share does not get it.
  */
 const muchLonger = 2;
+/** A handover that somebody has asked for waits only this long for its device to be stable. */
+const askedStableMs = 2000;
 /** Everybody gets this much: after a few minutes nobody can say who is there most. */
 const grantedMinutes = 30;
 
@@ -92,22 +102,20 @@ export class VoterPolicy {
 
   /**
    * What the leader should propose now, if anything. `isPending`: its log has a change that is not
-   * applied. `meetsRarely`: members reach each other through a mailbox (VOTE11).
+   * applied. Without `sole`, three vote while three are there.
    */
   decide(
     nowMs: number,
     configuration: Configuration,
     candidates: readonly Candidate[],
     isPending: boolean,
-    meetsRarely = false,
+    sole?: SoleVoter,
   ): ConfigurationChange | undefined {
     const known = new Map(candidates.map(candidate => [candidate.member, candidate]));
     this.#observe(nowMs, configuration, known);
     if (isPending || isJoint(configuration)) return undefined;
     return (
-      (this.#bounds.areVotersFixed === true
-        ? undefined
-        : this.#vote(nowMs, configuration, known, meetsRarely)) ??
+      (this.#bounds.areVotersFixed === true ? undefined : this.#vote(nowMs, configuration, known, sole)) ??
       this.#forget(nowMs, configuration) ??
       this.#learn(configuration, candidates)
     );
@@ -137,7 +145,7 @@ export class VoterPolicy {
     nowMs: number,
     { incoming, learners }: Configuration,
     known: ReadonlyMap<MemberId, Candidate>,
-    meetsRarely: boolean,
+    sole: SoleVoter | undefined,
   ): ConfigurationChange | undefined {
     const own = known.get(this.#self);
     if (own === undefined || !incoming.includes(own.member)) return undefined;
@@ -152,12 +160,11 @@ export class VoterPolicy {
     const there = [own, ...others.sort(longer)];
     // A newcomer may replace a voter that has gone without being stable first: a new leader has not
     // known anybody for long.
-    const stableMs = there.length < incoming.length ? 0 : this.#bounds.stableMs;
-    const wanted = wantedOf(
-      own,
-      [...there, ...this.#standBys(nowMs - stableMs, learners, there, known)],
-      meetsRarely,
-    );
+    const isAsked = sole?.chosen.includes(own.device) === false;
+    const usualMs = isAsked ? askedStableMs : this.#bounds.stableMs;
+    const stableMs = there.length < incoming.length ? 0 : usualMs;
+    const able = [...there, ...this.#standBys(nowMs - stableMs, learners, there, known)];
+    const wanted = wantedOf(own, able, sole && devicesAllowed(sole, able, incoming.length));
     const stay = new Set(wanted.map(({ member }) => member));
     const changes = [
       ...incoming
@@ -216,14 +223,29 @@ export class VoterPolicy {
   }
 }
 
+/** Until the chosen person is there, the earlier arrangement stays (VOTE12). Undefined: any three. */
+function devicesAllowed(
+  { chosen, own }: SoleVoter,
+  able: readonly Candidate[],
+  voters: number,
+): readonly string[] | undefined {
+  if (able.some(({ device }) => chosen.includes(device))) return chosen;
+  return voters === 1 ? own : undefined;
+}
+
 /**
  * Chooses among all who could vote now. Ourselves come first, then the current voters, then the
  * others, those who are there most first.
  */
-function wantedOf(own: Candidate, there: readonly Candidate[], meetsRarely: boolean): readonly Candidate[] {
+function wantedOf(
+  own: Candidate,
+  there: readonly Candidate[],
+  allowed: readonly string[] | undefined,
+): readonly Candidate[] {
   const alwaysOn = there.filter(({ isAlwaysOn }) => isAlwaysOn);
-  const may = alwaysOn.length > 0 ? alwaysOn : there;
-  if ((meetsRarely ? alwaysOn : may).length >= votersMax) return may.slice(0, votersMax);
+  const may =
+    alwaysOn.length > 0 ? alwaysOn : there.filter(({ device }) => allowed?.includes(device) ?? true);
+  if ((allowed ? alwaysOn : may).length >= votersMax) return may.slice(0, votersMax);
   const keeper = may.includes(own) ? own : may[0];
   const heir = may.filter(other => keeper !== undefined && takesOver(other, keeper)).sort(longer)[0];
   return [heir ?? keeper ?? own];

@@ -66,6 +66,15 @@ export type LinkStatus =
   | 'newer'
   | Unfit
   | MailboxFailure;
+const settledStatuses: readonly LinkStatus[] = [
+  'published',
+  'mailbox-off',
+  'no-key',
+  'newer',
+  'too-large',
+  'tally',
+  'kind',
+];
 export type LinkRefusal = Unfit | 'too-many' | 'not-offered' | 'not-writer';
 
 export interface GuestSources {
@@ -126,6 +135,10 @@ export class GuestService implements Service {
   /** A view is about to be published. */
   get isSending(): boolean {
     return this.#mayWrite && this.links.some(({ id }) => this.#statuses.get(id) === 'publishing');
+  }
+  /** The last round has done all that this device can do. */
+  get isSettled(): boolean {
+    return this.links.every(link => settledStatuses.includes(this.statusOf(link)));
   }
   /** For how long the host keeps a link that nobody opens. */
   get keptDays(): number {

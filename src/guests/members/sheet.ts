@@ -11,6 +11,7 @@ import {
   type Decisions,
 } from '../../bookings/booking-sheet.ts';
 import { conflictsIn } from '../../bookings/conflicts.ts';
+import { rivalsAhead, undecided } from '../../bookings/forecast.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { byTime } from '../../ui/time-span.ts';
 import { formerTitle, recordAgreed } from '../../workspace/model/agreed.ts';
@@ -19,7 +20,7 @@ import type { Directory } from '../../workspace/model/people.ts';
 import { isPast, readSheet, waitersIn } from '../../workspace/model/sheet.ts';
 import { nodeHashOf, requestKeyOf, type GuestRequest } from '../answer.ts';
 import { guestLimits } from '../limits.ts';
-import type { Receipt, RequestState, Slot } from '../view.ts';
+import type { Receipt, ReceivedRequest, RequestState, Slot } from '../view.ts';
 import { hashOf } from '../keys.ts';
 import type { SignedAnswer } from '../sealed-answer.ts';
 import { formerTitleIn, itemIdsOf, itemOf, type ViewLookup } from './items.ts';
@@ -214,7 +215,14 @@ export function showSheet(
       );
     });
   };
+  const line = undecided(sheet.wishes, decisions);
+  const members = line.flatMap(({ deviceId, resource, place }): ReceivedRequest | [] => {
+    const slot = isGuestId(deviceId) ? undefined : published.find(one => one.resource === resource);
+    if (slot === undefined) return [];
+    return { item: itemOf(slot).id, place: slot.kind === 'seats' ? place : 0, since: 0, state: 'received' };
+  });
   return {
+    members: { revision: 0, requests: members },
     content: { kind: 'sheet', limit: limitPerGuest(document), items },
     receiptOf: (guest, title) => ({
       titleWas: guest.requests
@@ -224,12 +232,14 @@ export function showSheet(
         const slot = byNode.get(nodeHashOf(request.item));
         const shownAs = slot ? itemOf(slot).id : request.item;
         const name = wishNameOf(guest, request);
+        const waiting = line.find(wish => wish.name === name);
         const gone = deleted.get(nodeHashOf(request.item));
         return {
           item: request.item,
           place: request.place,
           since: request.since,
           state: stateOf(name),
+          ahead: waiting && rivalsAhead(line, waiting),
           was: slot
             ? formerTitle(document, slot.id, name, slot.title)
             : gone && (formerTitle(document, gone.id, name) ?? gone.title),

@@ -7,7 +7,15 @@ import { cleanTitle } from '../../ui/values.ts';
 import type { Directory } from '../../workspace/model/people.ts';
 import { derive, subjectOf, type LinkKeys } from '../keys.ts';
 import { guestLimits } from '../limits.ts';
-import { fits, receiptKeyOf, type Content, type PageNode, type Receipt, type View } from '../view.ts';
+import {
+  fits,
+  membersReceiptKey,
+  receiptKeyOf,
+  type Content,
+  type PageNode,
+  type Receipt,
+  type View,
+} from '../view.ts';
 import { withoutInvitations } from './invitations.ts';
 import { entryOf, type GuestLink } from './links.ts';
 import { showPoll } from './poll.ts';
@@ -16,6 +24,8 @@ import { showSheet } from './sheet.ts';
 
 export interface Shown {
   readonly content: Content;
+  /** Members' undecided requests. */
+  readonly members?: Receipt;
   readonly receiptOf: (guest: Guest, title: string) => Omit<Receipt, 'revision'>;
 }
 /** Why a document cannot be shown to guests. */
@@ -103,6 +113,7 @@ export function viewOf(
         ...(guest.isRemoved ? { isRemoved: true } : shown.receiptOf(guest, title)),
       },
     ]);
+  if (shown.members) receipts.push([membersReceiptKey, shown.members]);
   const view = {
     ...paused,
     ...withoutInvitations({ content: shown.content, receipts: Object.fromEntries(receipts) }),

@@ -10,6 +10,7 @@ import type { Driver } from '../../consensus/raft/driver.ts';
 import type { Booked, Decision } from '../../consensus/machine/bookings.ts';
 import type { Command } from '../../consensus/machine/commands.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
+import type { SoleVoter } from '../../consensus/voters/policy.ts';
 import type { CommitResult } from '../../storage/store.ts';
 import type { Token } from '../effects.ts';
 import { thereMinutesOf } from './attendance.ts';
@@ -139,9 +140,9 @@ export class Group {
   get supersededBy(): LaterEpoch | undefined {
     return this.#local.supersededBy;
   }
-  /** Members reach each other through a mailbox, so one device votes (VOTE11). */
-  setMeetsRarely(meetsRarely: boolean): void {
-    this.#leadership.meetsRarely = meetsRarely;
+  /** VOTE11. It applies while this member leads. */
+  setSoleVoter(sole: SoleVoter | undefined): void {
+    this.#leadership.soleVoter = sole;
   }
 
   // ── Epochs ────────────────────────────────────────────────────────────────────────────────────────────────

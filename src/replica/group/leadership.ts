@@ -9,7 +9,12 @@ import type { Driver, DriverEffect } from '../../consensus/raft/driver.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import { put } from '../../consensus/machine/commands.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
-import { VoterPolicy, type Candidate, type PolicyBounds } from '../../consensus/voters/policy.ts';
+import {
+  VoterPolicy,
+  type Candidate,
+  type PolicyBounds,
+  type SoleVoter,
+} from '../../consensus/voters/policy.ts';
 import { thereMinutesOf } from './attendance.ts';
 import { Holds } from './holds.ts';
 import type { KnownMembers } from './known-members.ts';
@@ -27,7 +32,7 @@ export function writtenDeviceOf(machine: Machine, member: MemberId): DeviceId | 
 }
 
 export class Leadership {
-  meetsRarely = false;
+  soleVoter: SoleVoter | undefined;
   readonly #knownMembers: KnownMembers;
   readonly #bounds: PolicyBounds;
   #policy: { readonly term: number; readonly policy: VoterPolicy } | undefined;
@@ -60,7 +65,7 @@ export class Leadership {
       driver.configuration,
       candidates,
       isPending,
-      this.meetsRarely,
+      this.soleVoter,
     );
     const effects = change === undefined ? [] : driver.proposeChange(change).effects;
     return [

@@ -77,7 +77,7 @@ export interface Visit {
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
 /** A day begins as they wake. */
-const wakingMs = 16 * 60 * minuteMs;
+export const wakingMs = 16 * 60 * minuteMs;
 /** In the beginning all are there: somebody shows it to the others. */
 const togetherMs = 10 * minuteMs;
 /** Half of all pages are hidden for some seconds before they close. */

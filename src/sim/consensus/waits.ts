@@ -4,8 +4,8 @@
  * would be, over links that are perfect. So a month takes milliseconds, and habits can be compared
  * over thousands of them. The same visits with the whole protocol: visits.ts.
  *
- * Each wish is followed in three ways at once: submitted by its own device alone, carried by all
- * who are there, and given out of places that a device has in hand.
+ * A member's request is followed in three ways at once: submitted by its own device alone, carried by all
+ * who are there or by the mailbox, and given out of places that a device has in hand.
  */
 import {
   changeConfiguration,
@@ -17,13 +17,14 @@ import {
 } from '../../consensus/raft/configuration.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import { attendanceStepMinutes, attendedOnceMore, noAttendance } from '../../consensus/voters/attendance.ts';
-import { VoterPolicy, type Candidate } from '../../consensus/voters/policy.ts';
+import { VoterPolicy, type Candidate, type SoleVoter } from '../../consensus/voters/policy.ts';
 import { groupTuningDefault } from '../../replica/group/config.ts';
 import { must } from '../checker.ts';
 import { EventHeap } from '../event-heap.ts';
-import { visitsOf, type Habit, type Visit } from './habits.ts';
+import { visitsOf, wakingMs, type Habit, type Visit } from './habits.ts';
 
 const minuteMs = 60_000;
+const hourMs = 60 * minuteMs;
 /** An election, and the two rounds and writes of a joint change. */
 const electionMs = 2000;
 const changeMs = 300;
@@ -41,6 +42,27 @@ export interface Waits {
   readonly carried: number[];
   /** … and of places that are alike each device has some in hand. */
   readonly inHand: number[];
+  /** Until the guests' page would say so. Guests ask once in each waking hour, and need a mailbox. */
+  readonly guests: number[];
+}
+
+export interface Setting {
+  readonly hasMailbox: boolean;
+  /**
+   * `founder` and `most-active` are one person (VOTE11). `moving` is the rule of version 1.2: one voter, which can
+   * be anybody's device.
+   */
+  readonly confirmer: 'founder' | 'most-active' | 'majority' | 'moving';
+}
+
+function soleVoterOf({ confirmer }: Setting, { visitsADay }: Habit, leader: MemberId): SoleVoter | undefined {
+  const members = {
+    founder: [1],
+    'most-active': [1 + visitsADay.indexOf(Math.max(...visitsADay))],
+    moving: visitsADay.map((_, index) => 1 + index),
+    majority: undefined,
+  }[confirmer];
+  return members && { chosen: members.map(String), own: [String(leader)] };
 }
 
 class Device {
@@ -69,7 +91,11 @@ interface Wish {
 }
 
 class Month {
-  readonly waits: Waits = { own: [], carried: [], inHand: [] };
+  readonly waits: Waits = { own: [], carried: [], inHand: [], guests: [] };
+  readonly #habit: Habit;
+  readonly #setting: Setting;
+  /** When the undecided guests asked. */
+  readonly #guestsMs: number[] = [];
   readonly #heap = new EventHeap();
   readonly #devices: readonly Device[];
   readonly #untilMs: number;
@@ -80,10 +106,14 @@ class Month {
   #open: Wish[] = [];
   #nowMs = 0;
 
-  constructor(habit: Habit, visits: readonly Visit[], untilMs: number) {
+  constructor(habit: Habit, setting: Setting, visits: readonly Visit[], untilMs: number) {
+    this.#habit = habit;
+    this.#setting = setting;
     const people = habit.visitsADay.map((_, index) => new Device(1 + index, false));
     this.#devices = habit.hasServer ? [...people, new Device(1 + people.length, true)] : people;
     this.#untilMs = untilMs;
+    for (let atMs = hourMs / 2; setting.hasMailbox && atMs < untilMs; atMs += hourMs)
+      if (atMs % (24 * hourMs) < wakingMs) this.#at(atMs, () => this.#guestsMs.push(atMs));
     for (const visit of visits) {
       const device = people[visit.device] as Device;
       this.#at(visit.fromMs, () => this.#opens(device));
@@ -110,6 +140,7 @@ class Month {
       if (!wish.isCarriedDone) this.waits.carried.push(Infinity);
       if (!wish.isCarriedDone && !wish.isInHandDone) this.waits.inHand.push(Infinity);
     }
+    this.waits.guests.push(...this.#guestsMs.map(() => Infinity));
     return this.waits;
   }
 
@@ -208,7 +239,8 @@ class Month {
       isMobile: false,
       thereMinutes: device.attendance.minutes,
     }));
-    const change = this.#policy.decide(this.#nowMs, this.#configuration, candidates, false);
+    const sole = soleVoterOf(this.#setting, this.#habit, leader.member);
+    const change = this.#policy.decide(this.#nowMs, this.#configuration, candidates, false, sole);
     if (change === undefined) return;
     const changed = changeConfiguration(this.#configuration, change);
     must(changed.ok, 'the policy proposes what can be', () => (changed.ok ? '' : changed.reason));
@@ -226,12 +258,14 @@ class Month {
     const members = membersOf(this.#configuration);
     if (leader !== undefined)
       for (const device of up) if (members.has(device.member)) device.inHand = placesInHand;
+    if (leader !== undefined) this.waits.guests.push(...this.#guestsMs.splice(0).map(ms => this.#nowMs - ms));
+    const { hasMailbox } = this.#setting;
     this.#open = this.#open.filter(wish => {
       const { by, known } = wish;
-      if (up.some(device => known.has(device))) for (const device of up) known.add(device);
+      if (hasMailbox || up.some(device => known.has(device))) for (const device of up) known.add(device);
       if (leader !== undefined && known.has(leader)) wish.answered ??= new Set([leader]);
       const { answered } = wish;
-      if (answered !== undefined && up.some(device => answered.has(device)))
+      if (answered !== undefined && (hasMailbox || up.some(device => answered.has(device))))
         for (const device of up) answered.add(device);
       const waitedMs = this.#nowMs - wish.askedMs;
       if (!wish.isOwnDone && leader !== undefined && by.isUp && members.has(by.member)) {
@@ -249,7 +283,12 @@ class Month {
 }
 
 /** How long people waited in one seed. */
-export function waitsOf(seed: string, habit: Habit, days: number): Waits {
+export function waitsOf(
+  seed: string,
+  habit: Habit,
+  days: number,
+  setting: Setting = { hasMailbox: false, confirmer: 'majority' },
+): Waits {
   const untilMs = days * 24 * 60 * minuteMs;
-  return new Month(habit, visitsOf(seed, habit, untilMs), untilMs).play();
+  return new Month(habit, setting, visitsOf(seed, habit, untilMs), untilMs).play();
 }

@@ -48,7 +48,6 @@ export class Bookings {
   /** Epochs that have confirmed something, each with the clock of its leader then. */
   readonly #epochs = new Map<Charter, ReadonlyVectorClock>();
   readonly #lostVoters = new Set<Member>();
-  readonly #restored = new Map<Member, Member>();
   /** Then three devices may have come to vote. */
   #wasMailboxOff = false;
   #leaderlessChecks = 0;
@@ -106,9 +105,6 @@ export class Bookings {
   lost(member: Member): void {
     if (member.runtime.replica.group?.view().voters.some(({ isSelf }) => isSelf) === true)
       this.#lostVoters.add(member);
-  }
-  restored(original: Member, restored: Member): void {
-    this.#restored.set(original, restored);
   }
 
   /** For a story in which nobody cancels or takes over. */
@@ -202,17 +198,8 @@ export class Bookings {
         (runtime.replica.group?.view().protection?.type ?? 'alone') !== 'alone' ||
         runtime.replica.group?.view().isChanging,
     );
-    // A restored device that has met a member asks its person first.
-    const hasHeir = (lost: Member): boolean =>
-      all.some(
-        one =>
-          one === this.#restored.get(lost) &&
-          founder.mayWrite(one) &&
-          one.runtime.replica.group?.charter === undefined,
-      );
     return (
-      (this.#wasMailboxOff && needsMeeting) ||
-      [...this.#lostVoters].some(lost => founder.mayWrite(lost) && !hasHeir(lost))
+      (this.#wasMailboxOff && needsMeeting) || [...this.#lostVoters].some(lost => founder.mayWrite(lost))
     );
   }
 

@@ -374,7 +374,6 @@ export class Club {
       batches,
     );
     restored.restoredMs = this.#world.system.clock.wallMs();
-    this.#bookings.restored(original, restored);
     if (!isFounder) await this.#lose(original);
     // Otherwise the founder finds the device again.
     else if (await this.#isCurrent(restored)) await this.#succeed(restored, choice);

@@ -9,7 +9,7 @@ import { spaceIdOf, type SpaceCredentials } from '../../space/locks/opening.ts';
 import type { MailboxAdapter } from '../../space/mailbox/ports.ts';
 import * as mover from '../../space/erasure/move.ts';
 import * as locks from '../../space/web/space-locks.ts';
-import type { Device, OpenedPlatform, Platform, System } from '../../space/runtime/platform.ts';
+import type { Device, HostEvent, OpenedPlatform, Platform, System } from '../../space/runtime/platform.ts';
 import { RenewableMesh } from '../../space/runtime/renewable-mesh.ts';
 import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { TextSession } from '../../space/documents.ts';
@@ -55,6 +55,8 @@ export class VirtualDevice {
   /** How far its wall clock is ahead. */
   clockOffsetMs = 0;
   line = goodLine;
+  #isVisible = true;
+  #notifyHost: ((event: HostEvent) => void) | undefined;
   device: Device;
   #link: SpaceLink;
   protected readonly world: VirtualWorld;
@@ -145,6 +147,10 @@ export class VirtualDevice {
     await this.runtime.start();
     return this.runtime;
   }
+  setVisible(isVisible: boolean): void {
+    this.#isVisible = isVisible;
+    this.#notifyHost?.('visibility');
+  }
   /** Commits that are under way are lost. */
   async crash(): Promise<void> {
     this.runtime.platform.network.mesh.close();
@@ -193,7 +199,8 @@ export class VirtualDevice {
       },
       host: {
         isOnline: () => true,
-        isVisible: () => true,
+        isVisible: () => this.#isVisible,
+        watch: notify => void (this.#notifyHost = notify),
         traits: () => ({ isAlwaysOn: false, isInstalled: false, isMobile: false }),
       },
       load: {

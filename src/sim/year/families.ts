@@ -8,6 +8,7 @@ import { SeededRandom } from '../../base/random.ts';
 import { addBookable, readBookings, sheetTree } from '../../bookings/booking-sheet.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { GuestClient } from '../../guests/client.ts';
+import { forecastOf } from '../../guests/forecast.ts';
 import { stands } from '../../guests/person.ts';
 import { isClosed } from '../../guests/view.ts';
 import { addDocument, removeDocument, restoreDocument } from '../../workspace/model/catalogue.ts';
@@ -19,8 +20,8 @@ import { must } from '../checker.ts';
 import { itemsOf, openAsGuest } from './guest.ts';
 import { pollId, shiftsId } from './guests.ts';
 import { Member } from './member.ts';
-import { pick, type Story } from './steps.ts';
-import { eventually, violationIn } from './violation.ts';
+import { pick, storyOf, type Story } from './steps.ts';
+import { eventually } from './violation.ts';
 import { VirtualWorld } from './world.ts';
 
 const weights = {
@@ -240,6 +241,16 @@ class Families {
       );
     }
     await page.book(name, slot.id);
+    const request = page.requests.at(-1);
+    const forecast = page.view && request && forecastOf(page.view, page.person, request);
+    if (!this.#disturbed.has(slot.label[0])) {
+      this.#count('forecastChecks');
+      must(
+        forecast === (earlier.length === 0 ? 'first' : 'contested'),
+        'guests know at once where they stand',
+        () => `${name} asks after ${String(earlier.length)} others, and reads ${String(forecast)}`,
+      );
+    }
     this.#asked.push({ who, item: slot.id, label: slot.label });
   }
 
@@ -289,19 +300,9 @@ class Families {
   }
 }
 
-export async function runFamilies(plan: FamiliesPlan): Promise<Story> {
+export function runFamilies(plan: FamiliesPlan): Promise<Story> {
   const world = new VirtualWorld(plan.seed);
   world.diskStallMs = 40;
   const families = new Families(world);
-  const violation = await violationIn(world, () => families.run(plan));
-  const { counts, story } = families;
-  return {
-    seed: plan.seed,
-    violation,
-    atMs: world.nowMs,
-    counts,
-    hash: String(world.events),
-    story,
-    devices: 2,
-  };
+  return storyOf(world, { seed: plan.seed, devices: 2 }, families, () => families.run(plan));
 }

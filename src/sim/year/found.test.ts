@@ -1,6 +1,7 @@
 /** Years that once broke an invariant, with the settings that they had. */
 import { expect, test } from 'vitest';
 import { planFamilies, runFamilies } from './families.ts';
+import { planLessons, runLessons } from './lessons.ts';
 import { runPeople } from './people/neighbours.ts';
 import { planPeople } from './people/plan.ts';
 import { planYear, settingsOf } from './plan.ts';
@@ -56,4 +57,10 @@ test('a hundred seeds have every combination of packing, compacting and erasing'
     [longLogBatches < 1024, compacts, erases].join(),
   );
   expect(new Set(combinations).size).toBe(8);
+});
+
+test('[GUEST19] lessons with wrong clocks and background visits keep their promises', async () => {
+  const { violation, counts } = await runLessons(planLessons('7'));
+  expect(violation).toBeUndefined();
+  expect(Object.keys(counts)).toEqual(expect.arrayContaining(['wrongClocks', 'backgroundChecks']));
 });

@@ -10,6 +10,7 @@ import { violationIn } from './violation.ts';
 import { VirtualWorld } from './world.ts';
 import { planPhones, runPhones } from './tabs/phones.ts';
 import { planFamilies, runFamilies } from './families.ts';
+import { planLessons, runLessons } from './lessons.ts';
 import type { Outcome } from '../checker.ts';
 
 export async function runYear(plan: YearPlan): Promise<Story> {
@@ -41,6 +42,7 @@ const acts = [
   inSteps(planPeople, runPeople),
   inSteps(planPhones, runPhones),
   inSteps(planFamilies, runFamilies),
+  inSteps(planLessons, runLessons),
 ];
 
 export const yearScenario: AsyncScenario = {
@@ -51,6 +53,7 @@ export const yearScenario: AsyncScenario = {
     ...fromSeeds(0, 'write', 'share', 'invite'),
     ...fromSeeds(20, ...features, 'expiries', 'canCloseChecks', 'removalChecks', 'goneChecks'),
     ...fromSeeds(20, 'thefts', 'seatChecks', 'readChecks', 'queueChecks', 'childChecks', 'changeChecks'),
+    ...fromSeeds(20, 'forecastChecks', 'wrongClocks', 'choices', 'backgroundChecks'),
     ...fromSeeds(
       100,
       'safeChecks',

@@ -2,6 +2,8 @@
 import type { Random } from '../../base/ports.ts';
 import type { Outcome } from '../checker.ts';
 import type { AsyncScenario, Shrunk } from '../scenario.ts';
+import { violationIn } from './violation.ts';
+import type { VirtualWorld } from './world.ts';
 
 export interface Story extends Outcome {
   /** A sentence for each step that has begun. */
@@ -17,6 +19,17 @@ const runsMax = 300;
 
 export const pick = <Item>(random: Random, items: readonly Item[]): Item =>
   items[random.below(items.length)] as Item;
+
+/** Runs an act, which fills in `counts` and `story`. */
+export async function storyOf(
+  world: VirtualWorld,
+  facts: Pick<Story, 'seed' | 'devices'>,
+  { counts, story }: Pick<Story, 'counts' | 'story'>,
+  run: () => Promise<void>,
+): Promise<Story> {
+  const violation = await violationIn(world, run);
+  return { ...facts, violation, atMs: world.nowMs, counts, hash: String(world.events), story };
+}
 
 /** `run` and `shrink` of a scenario. */
 export function inSteps<Plan extends Steps>(

@@ -66,6 +66,23 @@ test(
     }),
 );
 
+test('[VOTE12] a choice is pending until the devices have met, and a takeover replaces it', () =>
+  inClub(async ({ ana, bo }, world) => {
+    addSheet(ana);
+    ana.group.confirmers.choose(idOf(bo));
+    await world.sleep(3000);
+    expect(ana.group.confirmers.status()).toMatchObject({ voters: [idOf(ana)], pending: 'meeting' });
+    await visit(world, bo);
+    expect(ana.group.confirmers.status()).toMatchObject({ voters: [idOf(bo)], pending: undefined });
+    await takeOver(world, ana);
+    await visit(world, bo);
+    expect(ana.group.confirmers.status()).toEqual({
+      choice: idOf(ana),
+      voters: [idOf(ana)],
+      pending: undefined,
+    });
+  }));
+
 test('[VOTE11] one meeting of three does not end booking through the mailbox', { tags: 'rest' }, () =>
   inClub(async ({ ana, bo, eli }, world) => {
     addSheet(ana);

@@ -7,7 +7,6 @@ import { nobleCrypto } from '../../sync/crypto.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { GroupService } from './group.ts';
-import { mailboxEntryOf } from '../mailbox/entry.ts';
 import { DecidedWishes } from '../../bookings/decided-wishes.ts';
 import { KnownDecisions } from '../../bookings/known-decisions.ts';
 
@@ -25,6 +24,7 @@ export class BookingService implements Service {
   constructor(runtime: SpaceRuntime, group: GroupService) {
     this.#runtime = runtime;
     this.#group = group;
+    group.confirmers.handlesSheets = true;
     this.#catalogue = runtime.documents.valuesOf(catalogueIdOf(nobleCrypto, runtime.spaceId));
     for (const source of [group, this.#catalogue]) source.subscribe(() => (this.#isChanged = true));
     group.subscribe(() => this.desk?.look());
@@ -66,9 +66,6 @@ export class BookingService implements Service {
       desk: () => this.desk,
     });
   }
-  get usesMailbox(): boolean {
-    return typeof mailboxEntryOf(this.#catalogue.document) === 'string';
-  }
   tick(): void {
     const isPromised = this.#runtime.replica.history?.promised !== undefined;
     if (this.#wasPromised && !isPromised) this.desk?.look();
@@ -76,7 +73,6 @@ export class BookingService implements Service {
     const { group } = this.#runtime.replica;
     if (!this.#isChanged || group === undefined) return;
     this.#isChanged = false;
-    group.setMeetsRarely(this.usesMailbox);
     if (this.#sheets?.list().length !== 0) this.#recordDeciders();
   }
   #recordDeciders(): void {

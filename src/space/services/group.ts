@@ -6,6 +6,7 @@ import type { Shown } from '../../replica/replica-driver.ts';
 import type { HostEvent, Seat } from '../runtime/platform.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { ConfirmerService } from './confirmers.ts';
 import { DecisionService } from './decisions.ts';
 import { Jobs } from '../runtime/jobs.ts';
 import { SeatChooser, type TabInTheWay } from './first-seat.ts';
@@ -20,6 +21,7 @@ export class GroupService implements Service {
   readonly client: GroupClient;
   /** Every member may come to decide, so every member keeps the record. */
   readonly decisions: DecisionService;
+  readonly confirmers: ConfirmerService;
   readonly tuning: GroupTuning;
   /** Undefined on a reader, which is no member. */
   seat: number | undefined;
@@ -41,6 +43,7 @@ export class GroupService implements Service {
       read => runtime.replica.group && read(runtime.replica.group),
     );
     this.decisions = new DecisionService(runtime);
+    this.confirmers = new ConfirmerService(runtime, this.decisions.record);
     const { shared } = runtime.platform.disk;
     this.#chooser = shared && new SeatChooser(runtime, shared, (seat, fence) => this.#join(seat, fence));
     runtime.use(this);

@@ -1,6 +1,6 @@
 /**
  * Lets this device take over deciding, from its member's log or from the decision record. A person asks
- * for that, except after a restore and after a lock has removed the deciders (AGREE32 and AGREE34 in
+ * for that, by a button or by removing the deciders from the space (AGREE32 and AGREE34 in
  * src/replica/group/SPEC.md).
  */
 import type { RecoveryRefusal } from '../../replica/group/view.ts';
@@ -10,7 +10,7 @@ import type { BookingService } from './bookings.ts';
 import type { GroupService } from './group.ts';
 
 /** How long a device listens first. Charters are sent every 2 s, and a renewal after a lock takes up to 8 s. */
-const listenMs = { restored: 3000, removed: 10_000 };
+const listenMs = 10_000;
 const checkEveryMs = 1000;
 
 /** Set while this device has the space from a backup, and has not been a member of its group since. */
@@ -51,20 +51,12 @@ export class Takeover implements Service {
     // One tab acts for the device.
     if (this.#group.seat !== 0 || nowMs - this.#checkedMs < checkEveryMs) return;
     this.#checkedMs = nowMs;
-    const reason = this.#replacesOriginal() ? 'restored' : this.#replacesRemoved() ? 'removed' : undefined;
-    this.#dueSinceMs = reason && (this.#dueSinceMs ?? nowMs);
-    if (reason !== undefined && nowMs - (this.#dueSinceMs ?? nowMs) >= listenMs[reason]) this.recover();
+    this.#dueSinceMs = this.#replacesRemoved() ? (this.#dueSinceMs ?? nowMs) : undefined;
+    if (nowMs - (this.#dueSinceMs ?? nowMs) >= listenMs) this.recover();
   }
-  #isAwaited(byAnybody: boolean): boolean {
+  #isAwaited(): boolean {
     const { record } = this.#group.decisions;
-    return this.#bookings.desk?.isAwaited(wish => record.wish(wish), byAnybody) === true;
-  }
-  /** Not before somebody books: the deciders may only be switched off. A decision since the restore proves that. */
-  #replacesOriginal(): boolean {
-    const { platform, replica } = this.#runtime;
-    if (replica.group?.charter !== undefined || !this.isRestored) return false;
-    const decidedMs = this.#group.decisions.record.lastDecidedMs(platform.clock.wallMs()) ?? 0;
-    return decidedMs <= (this.#mark.wallMs() ?? 0) && this.#isAwaited(this.#bookings.usesMailbox);
+    return this.#bookings.desk?.isAwaited(wish => record.wish(wish)) === true;
   }
   /** A member with current state renews the group by itself (AGREE28). This is for a lock's signer without it. */
   #replacesRemoved(): boolean {
@@ -72,7 +64,7 @@ export class Takeover implements Service {
     if (locks.loaded?.state.lock?.deviceId !== replica.deviceId || replica.removedDevices.length === 0)
       return false;
     const areRemoved = this.#group.decisions.record.areDecidersRemoved(replica.removedDevices);
-    return areRemoved ?? (!this.#hasState && this.#isAwaited(true));
+    return areRemoved ?? (!this.#hasState && this.#isAwaited());
   }
 
   /** The record is the last resort: it holds only bookings. */
@@ -86,7 +78,7 @@ export class Takeover implements Service {
     return this.#startsFromRecord ? group.restorable() : group.recoverable();
   }
   recover(): RecoveryRefusal | undefined {
-    let refusal: RecoveryRefusal | undefined = { reason: 'under-way' };
+    let refusal = { reason: 'under-way' } as RecoveryRefusal | undefined;
     const { decisions, epochBefore } = this.#group.decisions.record.inheritance();
     // A ticket without a wish was in the hand of a lost device, and is free again.
     const wished = new Set(this.#bookings.desk?.wishes().map(({ name }) => name));
@@ -94,6 +86,7 @@ export class Takeover implements Service {
     this.#runtime.driver.withGroup(group => {
       refusal = this.#startsFromRecord ? group.restore(inherited, epochBefore) : group.recover();
     });
+    if (refusal === undefined) this.#group.confirmers.replaceChosenPerson();
     return refusal;
   }
 }

@@ -24,8 +24,8 @@ import {
   type Release,
 } from '../../replica/group/persons.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { checked } from './signatures.ts';
-import { statementsIn } from './person-copies.ts';
+import { checked } from '../../space/persons/signatures.ts';
+import { statementsIn } from '../../space/persons/person-copies.ts';
 import type { Values } from './session.ts';
 
 /** In the catalogue, by the statement's key: a question with its asker's signature, or false once declined. */

@@ -1,9 +1,10 @@
 /** The directory of a replica without screens: from the names and the statements about persons that devices have signed. */
 import type { DeviceId } from '../../base/ids.ts';
+import { verifierOf } from '../../space/persons/signatures.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { NamesService } from '../../space/services/names.ts';
 import { Directory, type Listing } from './people.ts';
-import { PersonCopies } from './person-copies.ts';
+import { PersonCopies } from '../../space/persons/person-copies.ts';
 import type { Values } from './session.ts';
 
 export class SignedDirectory {
@@ -16,7 +17,7 @@ export class SignedDirectory {
     this.#runtime = runtime;
     this.#names = names;
     this.#catalogue = catalogue;
-    this.#persons = new PersonCopies(catalogue, runtime.spaceId);
+    this.#persons = new PersonCopies(catalogue, runtime.spaceId, verifierOf(runtime.platform));
   }
 
   /** Verifies the statements about which devices belong to one person. */

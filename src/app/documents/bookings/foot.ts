@@ -1,5 +1,5 @@
 /** The foot of a sheet: its count and, folded away, how bookings are confirmed. */
-import { html, nothing, type LitElement, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import type { DeviceId } from '../../../base/ids.ts';
 import { placesMax, type BookingSheet } from '../../../bookings/booking-sheet.ts';
 import { decidingWords, wouldCopyHelp, type DecidingWords } from '../../../bookings/booking-words.ts';
@@ -14,7 +14,8 @@ import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
 import { calendarItems } from './calendar.ts';
 import type { Wishes } from './line.ts';
 import { offlineSignUpItem } from './offline-sign-up.ts';
-import { awaySinceMs, quietSinceMs, takeOverFrom } from './take-over.ts';
+import { awaySinceMs, quietSinceMs, takeOverFrom, takeOverNow, takeOverRestored } from './take-over.ts';
+import { askWhoConfirms, confirmersOf, isAdmin, isOwnChoice, whoConfirmsButton } from './who-confirms.ts';
 import { words } from './words.ts';
 import { throughMailbox } from './through-mailbox.ts';
 
@@ -41,6 +42,30 @@ export function decidingOf(session: SpaceSession): DecidingWords & { readonly is
 export const decidingLine = ({ tone, sentence, detail }: DecidingWords): TemplateResult =>
   html`<p class="promise deciding ${tone}"><strong>${sentence}</strong> ${detail}</p>`;
 
+/** What this person can do while bookings wait. An admin is offered the safe handover first. */
+export function waitingOffers(session: SpaceSession): TemplateResult | typeof nothing {
+  const { group, deviceId } = session;
+  if (group.isRestored) return takeOverRestored(session);
+  if (!isAdmin(session) || session.status().pill.type === 'offline') return nothing;
+  const takeover = takeOverNow(session);
+  if (takeover === nothing) return nothing;
+  const { handOver, handOverHelp, cannotWait } = words.confirmers;
+  return html`${
+      isOwnChoice(session, confirmersOf(session)?.choice)
+        ? nothing
+        : html`<p class="promise handover">
+            <button type="button" class="button" @click=${() => group.confirmers?.choose(deviceId)}>
+              ${handOver}
+            </button>
+            ${handOverHelp}
+          </p>`
+    }
+    <details class="promise">
+      <summary>${cannotWait}</summary>
+      ${takeover}
+    </details>`;
+}
+
 async function askLimit(editing: Editing): Promise<void> {
   const limit = limitOf(editing.values.document) || '';
   const form = await askFor(
@@ -60,13 +85,16 @@ export const optionsOf = (
   isOrganising: boolean,
 ): MenuItem[] => [
   ...(isOrganising
-    ? [{ label: words.limit.menu, run: () => void askLimit(editing) }, offlineSignUpItem(editing)]
+    ? [
+        { label: words.limit.menu, run: () => void askLimit(editing) },
+        offlineSignUpItem(editing),
+        { label: words.confirmers.open, run: () => void askWhoConfirms(editing.session) },
+      ]
     : []),
   ...calendarItems(host, editing.session, editing.title().read(), sheet, wishes),
 ];
 
 export function footOf(
-  host: LitElement,
   editing: Editing,
   sheet: BookingSheet,
   wishes: Wishes,
@@ -84,7 +112,7 @@ export function footOf(
           awaySinceMs(view, deviceId => session.met().get(deviceId)?.metMs) ?? wishes.waitingSinceMs(group),
           group.quietDays(),
         );
-  const takeOver = takeOverFrom(group, view, sinceMs, () => host.requestUpdate());
+  const takeOver = takeOverFrom(session, view, sinceMs);
   return html`<div class="foot">
     <div class="sum">
       <span>${words.booked(booked)}</span>
@@ -92,7 +120,7 @@ export function footOf(
     <details class="how">
       <summary>${words.how}</summary>
       ${deciding.isUrgent ? nothing : decidingLine(deciding)} ${throughMailbox(session, view)}
-      <p>${words.enforced}</p>
+      <p>${whoConfirmsButton(session)}</p>
       ${wouldCopyHelp(view) ? html`<p>${words.alwaysOn} <a href=${settingsHref}>${words.settings}</a>.</p>` : nothing}
       ${booked === 0 ? nothing : html`<p>${words.howToRelease}</p>`}
     </details>

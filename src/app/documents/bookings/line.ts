@@ -1,5 +1,6 @@
 /** One thing that can be booked: whose its places are, and what became of our wishes. */
 import type { DeviceId } from '../../../base/ids.ts';
+import { forecastOf, undecided } from '../../../bookings/forecast.ts';
 import type { GroupView } from '../../../replica/group/view.ts';
 import type { GroupSession } from '../../session/group-session.ts';
 import { wishWords, type WishWords } from '../../../bookings/booking-words.ts';
@@ -36,6 +37,7 @@ export interface OwnWish extends WishWords {
   readonly place: number;
   /** The other places of its joint booking, as people call them. */
   readonly together: readonly string[];
+  readonly forecast?: ReturnType<typeof forecastOf>;
 }
 export interface Line {
   readonly bookable: Bookable;
@@ -191,6 +193,17 @@ export class Wishes {
         .flatMap(wish => this.#wordsOf(wish, group, view, next, holders)),
       others: [...(group?.tracesOf(all) ?? []), ...this.#othersOf(all, bookable, group, view)],
     };
+  }
+
+  /** BOOK5. */
+  withForecasts(line: Line, group: GroupSession, waiters: number): Line {
+    if (line.wishes.length === 0 || !line.hasRoom) return line;
+    const queue = undecided(this.for(line.bookable), group);
+    const wishes = line.wishes.map(own => {
+      const wish = this.#named.get(own.name);
+      return { ...own, forecast: wish && forecastOf(queue, wish, line.bookable, group, waiters) };
+    });
+    return { ...line, wishes };
   }
 
   #othersOf(

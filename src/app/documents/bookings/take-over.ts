@@ -4,13 +4,14 @@
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { GroupView } from '../../../replica/group/view.ts';
-import type { GroupSession } from '../../session/group-session.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
 import type { DeviceId } from '../../../base/ids.ts';
 import { dayOf } from '../../../ui/when.ts';
 import { refusalWords } from '../../../bookings/booking-words.ts';
 import type { Bookable } from '../../../bookings/booking-sheet.ts';
 import { words } from './words.ts';
-import { showModal } from '../../../ui/back.ts';
+import { ask } from '../../../ui/ask.ts';
+import { tell } from '../../../ui/tell.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;
 /** That one device is away is how every evening ends. Only after so long may it be given up. */
@@ -35,57 +36,72 @@ export function quietSinceMs(ownMs: number | undefined, days: number | undefined
   return ownMs === undefined || writtenMs === undefined ? (ownMs ?? writtenMs) : Math.max(ownMs, writtenMs);
 }
 
-/** Offered once they have been away for weeks, or to a restored device, behind the explanation of what it costs. */
-export function takeOverFrom(
-  group: GroupSession | undefined,
-  view: GroupView | undefined,
-  awayMs: number | undefined,
-  answered: () => void,
-): TemplateResult | typeof nothing {
-  if (group === undefined || view === undefined) return nothing;
-  // A decision that came through the mailbox or another member is as good as having met them.
-  const sinceMs = awayMs === undefined ? undefined : Math.max(awayMs, group.decidedMs ?? 0);
-  const refusal = group.recoverable();
+type Session = Pick<SpaceSession, 'group' | 'mailbox'>;
+
+interface Offer {
+  readonly about: string;
+  readonly button: string;
+  readonly sure: string;
+  /** The deciders may be at work, so the latest of their decisions must be here first. */
+  readonly needsMailbox: boolean;
+}
+
+async function takeOver({ group, mailbox }: Session, offer: Offer, host: HTMLElement): Promise<void> {
+  const { title, risk, wait, unfetched } = words.takeOver;
+  if (!(await ask({ title, text: `${offer.sure} ${risk}`, no: wait, yes: words.takeOver.do }))) return;
+  await mailbox?.catchUp();
+  if (offer.needsMailbox && mailbox?.status.isOn === true && !mailbox.status.isFetched)
+    tell(host, 'remark-made', unfetched);
+  else group.recover();
+}
+
+function offerOf(session: Session, offer: Offer): TemplateResult | typeof nothing {
+  const refusal = session.group.recoverable();
   if (refusal?.reason === 'not-needed' || refusal?.reason === 'under-way') return nothing;
-  const { isRestored } = group;
-  if (sinceMs === undefined && !isRestored) return nothing;
-  const nowMs = Date.now();
-  if (!isRestored && sinceMs !== undefined && nowMs < sinceMs + givenUpAfterMs)
-    return html`<p class="take-over">${words.takeOver.soon(dayOf(sinceMs + givenUpAfterMs, nowMs))}</p>`;
-  const isFirst = view.state === 'none';
-  const ask = async (event: Event): Promise<void> => {
-    const dialog = (event.currentTarget as HTMLElement).parentElement?.querySelector('dialog');
-    if (!dialog) return;
-    dialog.returnValue = 'no';
-    showModal(dialog);
-    await new Promise(resolve => dialog.addEventListener('close', resolve, { once: true }));
-    if (dialog.returnValue === 'yes') group.recover();
-    answered();
-  };
-  const { takeOver } = words;
+  const pressed = (event: Event): void => void takeOver(session, offer, event.currentTarget as HTMLElement);
   return html`<div class="take-over">
-    <p>
-      ${isRestored ? words.restored.takeOver : isFirst ? takeOver.first : takeOver.later} ${takeOver.cost}
-    </p>
+    <p>${offer.about} ${words.takeOver.cost}</p>
     ${
       refusal === undefined
-        ? html`<button type="button" class="button" @click=${(event: Event) => void ask(event)}>
-            ${takeOver.ask}
-          </button>`
+        ? html`<button type="button" class="button" @click=${pressed}>${offer.button}</button>`
         : html`<p class="refused">${refusalWords(refusal, undefined)}</p>`
     }
-    <dialog aria-label=${takeOver.title}>
-      <h2>${takeOver.title}</h2>
-      <p>
-        ${isRestored ? words.restored.sure : isFirst ? takeOver.sure : takeOver.unseen(dayOf(sinceMs ?? nowMs, nowMs))}
-      </p>
-      <p>${takeOver.risk}</p>
-      <form method="dialog" class="choices">
-        <button class="button" value="no">${takeOver.wait}</button>
-        <button class="button primary" value="yes">${takeOver.do}</button>
-      </form>
-    </dialog>
   </div>`;
+}
+
+/** For an admin, at any time. */
+export function takeOverNow(session: Session): TemplateResult | typeof nothing {
+  const { now, askNow, sureNow } = words.takeOver;
+  return offerOf(session, { about: now, button: askNow, sure: sureNow, needsMailbox: true });
+}
+
+export function takeOverRestored(session: Session): TemplateResult | typeof nothing {
+  const { takeOver: about, sure } = words.restored;
+  return offerOf(session, { about, button: words.takeOver.ask, sure, needsMailbox: false });
+}
+
+/** For any writer, once the deciders have been away for weeks. */
+export function takeOverFrom(
+  session: Session,
+  view: GroupView | undefined,
+  awayMs: number | undefined,
+): TemplateResult | typeof nothing {
+  const { group } = session;
+  if (view === undefined || awayMs === undefined || group.isRestored) return nothing;
+  // A decision that came through the mailbox or another member is as good as having met them.
+  const sinceMs = Math.max(awayMs, group.decidedMs ?? 0);
+  const nowMs = Date.now();
+  const said = words.takeOver;
+  const isFirst = view.state === 'none';
+  const offer = offerOf(session, {
+    about: isFirst ? said.first : said.later,
+    button: said.ask,
+    sure: isFirst ? said.sure : said.unseen(dayOf(sinceMs, nowMs)),
+    needsMailbox: false,
+  });
+  return offer === nothing || nowMs >= sinceMs + givenUpAfterMs
+    ? offer
+    : html`<p class="take-over">${said.soon(dayOf(sinceMs + givenUpAfterMs, nowMs))}</p>`;
 }
 
 /** `whoOf`: who has wished what has this name. */

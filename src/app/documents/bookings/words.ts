@@ -157,8 +157,6 @@ export const words = {
   booked: (places: number): string => countOf(places, 'booking'),
   options: 'Sheet options',
   how: 'How bookings work',
-  enforced:
-    'No place is given out twice. A limit per person and the order of a waiting list are kept only by the app: someone who uses an older version, or books while offline, can get past them.',
   alwaysOn: 'To have bookings confirmed at any time, keep Peerloom running on a computer that stays on: see',
   settings: 'Settings',
   offline: {
@@ -180,10 +178,52 @@ export const words = {
     more: (count: number): string => `${String(count)} more`,
   },
 
+  confirmers: {
+    open: 'Who confirms…',
+    question: {
+      title: 'Who confirms bookings',
+      text: 'This applies to all sheets of this space. An always-on copy confirms in any case.',
+      no: 'Cancel',
+      yes: 'Save',
+    },
+    readOnly: {
+      title: 'Who confirms bookings',
+      text: 'An admin, or whoever confirms now, can change this.',
+      no: 'Cancel',
+      yes: 'OK',
+    },
+    person: { label: 'One person', help: 'Bookings are confirmed whenever this person has Peerloom open.' },
+    who: 'Person',
+    majority: {
+      label: 'A majority of three devices',
+      help: 'Any one of them can fail. If all three leave, two must be online together again.',
+    },
+    pendingMajority: {
+      leader: (now: string): string =>
+        `Pending: a majority confirms once ${now} is online with the latest version of Peerloom.`,
+      meeting: (now: string): string =>
+        `Pending: a majority confirms once ${now} and two more devices have been online together for a minute.`,
+    },
+    pendingPerson: {
+      leader: (now: string, next: string): string =>
+        `Pending: ${next} confirms after being online together with ${now}, who needs the latest version of Peerloom.`,
+      meeting: (now: string, next: string): string =>
+        `Pending: ${next} confirms after being online together with ${now}.`,
+    },
+    pendingUpdate: (now: string): string =>
+      `Pending: the choice applies once ${now} is online with the latest version of Peerloom.`,
+    handOver: 'Hand over to me',
+    handOverHelp: 'This is safe. It happens when you are next online together.',
+    cannotWait: 'Can’t wait?',
+  },
+  forecast: {
+    first: 'You are first in line for a place. It is not confirmed yet.',
+    contested: 'Others have asked too. You may not get this place.',
+  },
+
   restored: {
     sentence: 'Restored from a backup, with the bookings that were confirmed by then.',
-    detail:
-      'With the next booking, this device takes over confirming them. If others still have this space, go online with them first.',
+    detail: 'New bookings wait. If others still have this space, go online with them.',
     takeOver:
       'If the devices that confirmed bookings are lost, this device can confirm them instead, starting from the backup.',
     sure: 'Do this only if you know that they’re lost. Bookings confirmed after the backup aren’t known here.',
@@ -201,6 +241,11 @@ export const words = {
     unseen: (day: string): string =>
       `Nobody here has seen them since ${day}. Do this only if you know they’re lost. A phone that’s just switched off comes back.`,
     risk: 'If they come back, two people may have been promised the same place. Only what this device confirms counts then.',
+    now: 'This device can take over without them.',
+    askNow: 'Take over…',
+    sureNow:
+      'The latest bookings are fetched from the server’s copy first, if there is one. Any others aren’t known here.',
+    unfetched: 'Nothing was taken over, because the server’s copy could not be fetched. Try again later.',
     wait: 'Wait for them',
     do: 'Confirm here from now on',
   },

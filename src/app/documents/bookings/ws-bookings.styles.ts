@@ -319,6 +319,15 @@ export const styles = css`
     color: var(--ink-2);
     cursor: pointer;
   }
+  .handover {
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    margin: 8px 0;
+  }
+  .handover button {
+    flex: none;
+  }
   .take-over {
     display: flex;
     flex-direction: column;

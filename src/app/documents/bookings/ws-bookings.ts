@@ -13,7 +13,7 @@ import { Agenda, titleOf } from './agenda.ts';
 import { isPast, partiesOf, isOpen } from '../../../workspace/model/sheet.ts';
 import { agendaStyles } from './agenda.styles.ts';
 import { allowanceOf } from '../../../workspace/model/allowance.ts';
-import { decidingLine, decidingOf, footOf, optionsOf, founderName } from './foot.ts';
+import { decidingLine, decidingOf, footOf, optionsOf, founderName, waitingOffers } from './foot.ts';
 import { holdersOf, joinButton, joinItems, waitersOf, type Standing } from './people-of-line.ts';
 import { conflictsOf } from './take-over.ts';
 import { listed, nextWords, noRoomWords, type WishWords } from '../../../bookings/booking-words.ts';
@@ -45,6 +45,7 @@ import { base, hues } from '../../../ui/base.styles.ts';
 import { tell } from '../../../ui/tell.ts';
 import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { documentStyles } from '../../../ui/document.styles.ts';
+import { pendingLine } from './who-confirms.ts';
 import { words } from './words.ts';
 import { styles } from './ws-bookings.styles.ts';
 import { selfOf } from '../../people/directory.ts';
@@ -301,32 +302,33 @@ export class WsBookings extends DocumentScreen {
 
   #own(
     bookable: Bookable,
-    { name, place, tone, words: said, more, actions, together }: OwnWish,
+    { name, place, tone, words: said, more, actions, together, forecast }: OwnWish,
   ): TemplateResult {
     const { title, kind } = bookable;
     const isSeat = kind === 'seats' && place > 0;
     return html`<p class="wish ${tone}">
-      <span class="dot" aria-hidden="true"></span
-      ><span class="words" title=${more ?? nothing}>${isSeat ? `${words.seat(place)}: ` : ''}${said}</span>
-      ${together.length === 0 ? nothing : html`<span class="with">${words.together[tone === 'broken' ? 'neither' : 'with'](listed(together))}</span>`}
-      ${actions.map(action => {
-        const does = acts[action];
-        const label =
-          together.length > 0 && does === withdrawWish ? words.together.cancel : words.acts[action];
-        return html`<button
-          type="button"
-          class="button ${action === 'confirm' ? 'primary' : 'quiet'}"
-          aria-label="${label}: ${title}${isSeat ? `, ${words.seat(place)}` : ''}"
-          @click=${() => {
-            if (does !== withdrawWish) this.#edit(document => does(document, name));
-            else if (name.startsWith(this.session.deviceId)) this.editing.apply(this.#cancelling(name));
-            else this.#release(bookable, [{ name }]);
-          }}
-        >
-          ${label}
-        </button>`;
-      })}
-    </p>`;
+        <span class="dot" aria-hidden="true"></span
+        ><span class="words" title=${more ?? nothing}>${isSeat ? `${words.seat(place)}: ` : ''}${said}</span>
+        ${together.length === 0 ? nothing : html`<span class="with">${words.together[tone === 'broken' ? 'neither' : 'with'](listed(together))}</span>`}
+        ${actions.map(action => {
+          const does = acts[action];
+          const label =
+            together.length > 0 && does === withdrawWish ? words.together.cancel : words.acts[action];
+          return html`<button
+            type="button"
+            class="button ${action === 'confirm' ? 'primary' : 'quiet'}"
+            aria-label="${label}: ${title}${isSeat ? `, ${words.seat(place)}` : ''}"
+            @click=${() => {
+              if (does !== withdrawWish) this.#edit(document => does(document, name));
+              else if (name.startsWith(this.session.deviceId)) this.editing.apply(this.#cancelling(name));
+              else this.#release(bookable, [{ name }]);
+            }}
+          >
+            ${label}
+          </button>`;
+        })}
+      </p>
+      ${forecast && html`<p class="others">${words.forecast[forecast]}</p>`}`;
   }
 
   #line(line: Line, standing: Standing, isRenamed: boolean, traces: readonly string[]): TemplateResult {
@@ -410,12 +412,21 @@ export class WsBookings extends DocumentScreen {
     );
     const next = nextWords(view, deviceId => nameOfDevice(this.session, deviceId), founderName(this.session));
     const { limit, left, over, waiting } = allowanceOf(document, documentId, this.#sheet, group, this.viewer);
-    const lineOf = (bookable: Bookable): Line =>
-      this.#wishes.lineOf(bookable, group, view, next, held => holdersOfTickets(this.session, held));
+    const hasForecast = view?.decides !== true && this.session.hasAllRequests?.(documentId) === true;
+    const lineOf = (bookable: Bookable): Line => {
+      const line = this.#wishes.lineOf(bookable, group, view, next, held =>
+        holdersOfTickets(this.session, held),
+      );
+      return hasForecast
+        ? this.#wishes.withForecasts(line, group, waiting.get(bookable.resource)?.length ?? 0)
+        : line;
+    };
     return html`<div class="sheet">
       ${title}
-      <div role="status">${deciding.isUrgent ? decidingLine(deciding) : nothing}</div>
-
+      <div role="status">
+        ${deciding.isUrgent ? decidingLine(deciding) : nothing}${pendingLine(this.session)}
+      </div>
+      ${deciding.isUrgent ? waitingOffers(this.session) : nothing}
       ${limit === 0 ? nothing : html`<p class="promise">${words.limit.line(limit, left)}</p>`}
       ${over.map(({ who, count }) => html`<p class="trace">${words.limit.over(who, count)}</p>`)}
       ${this.namePrompt(words.bookAs, bookables.length > 0)}
@@ -450,7 +461,7 @@ export class WsBookings extends DocumentScreen {
       ${this.isOrganising ? addForm(this, editing, this.kind, kind => (this.kind = kind)) : nothing}
       ${deletedOf(this.#sheet, this.#wishes, group, editing)}
       ${conflictsOf(conflicts, conflicts.length === 0 ? [] : readBookables(document, documentId), name => this.#wishes.whoOf(name))}
-      ${footOf(this, editing, this.#sheet, this.#wishes, deciding)} ${this.deletedItems()}
+      ${footOf(editing, this.#sheet, this.#wishes, deciding)} ${this.deletedItems()}
     </div>`;
   }
 }

@@ -10,8 +10,10 @@ import { decodePersonRecord } from '../../replica/group/person-records.ts';
 import { personRecordsMax, Persons, type Readable } from '../../replica/group/persons.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { checked } from './signatures.ts';
-import type { Values } from './session.ts';
+import type { ValuesSession } from '../documents.ts';
 
+type Values = Pick<ValuesSession, 'document' | 'transact'>;
+type Verify = Parameters<typeof checked>[1];
 type Statement = ConstructorParameters<typeof Persons>[0][number];
 
 /** A question has one signature, and is replaced when it is answered. */
@@ -39,11 +41,13 @@ export function statementsIn({ document }: Pick<Values, 'document'>): Statement[
 export class PersonCopies {
   readonly #catalogue: Values;
   readonly #spaceId: SpaceId;
+  readonly #verify: Verify;
   #persons: Persons | undefined;
   /** What `#persons` was derived from. */
   #inputs = '';
 
-  constructor(catalogue: Values, spaceId: SpaceId) {
+  constructor(catalogue: Values, spaceId: SpaceId, verify?: Verify) {
+    this.#verify = verify;
     this.#catalogue = catalogue;
     this.#spaceId = spaceId;
   }
@@ -76,7 +80,10 @@ export class PersonCopies {
     this.#inputs = inputs;
     const founder = founderKey === undefined ? undefined : deviceIdOf(nobleCrypto, fromHex(founderKey));
     const readable = { crypto: nobleCrypto, spaceId: this.#spaceId, writers, kept };
-    const persons = await checked(holds => new Persons(statements, founder, { ...readable, holds }));
+    const persons = await checked(
+      holds => new Persons(statements, founder, { ...readable, holds }),
+      this.#verify,
+    );
     if (inputs === this.#inputs) this.#persons = persons;
     return true;
   }

@@ -3,6 +3,14 @@ import { toHex } from '../../base/bytes.ts';
 import { verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import type { Signed } from '../../replica/group/person-records.ts';
 import type { Readable } from '../../replica/group/persons.ts';
+import type { Platform } from '../runtime/platform.ts';
+
+export const verifierOf =
+  (platform: Pick<Platform, 'verify'>): typeof verifyEd25519 =>
+  (deviceKey, message, signature) =>
+    new Promise(resolve =>
+      platform.verify({ type: 'verify', token: 0, deviceKey, message, signature }, resolve),
+    );
 
 /** Reads twice: to learn which signatures there are, and then knowing which of them hold. */
 export async function checked<T>(read: (holds: Readable['holds']) => T, verify = verifyEd25519): Promise<T> {

@@ -1,0 +1,85 @@
+/** The setting for who confirms bookings, as a sheet and the network view show it. */
+import { html, nothing, type TemplateResult } from 'lit';
+import type { DeviceId } from '../../../base/ids.ts';
+import { listed } from '../../../bookings/booking-words.ts';
+import type { ConfirmerChoice, Confirmers } from '../../../bookings/who-confirms.ts';
+import { askFor } from '../../../ui/ask.ts';
+import { directoryOf } from '../../people/directory.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
+import { words } from './words.ts';
+
+const isAlwaysOn = (session: SpaceSession, device: DeviceId): boolean =>
+  session.named().names.get(device)?.isAlwaysOn === true;
+
+export const confirmersOf = (session: SpaceSession): Confirmers | undefined =>
+  session.group.confirmers?.status(device => isAlwaysOn(session, device));
+
+export function isAdmin({ runtime, deviceId }: SpaceSession): boolean {
+  const state = runtime?.locks.state;
+  return state?.isFounder === true || state?.admins?.includes(deviceId) === true;
+}
+
+export const isOwnChoice = ({ group }: SpaceSession, choice: ConfirmerChoice | undefined): boolean =>
+  group.ours.some(device => device === choice);
+
+function pendingSentence(session: SpaceSession, { choice, voters, pending }: Confirmers): string | undefined {
+  if (pending === undefined || choice === undefined) return undefined;
+  const directory = directoryOf(session);
+  const nameOf = (deviceId: DeviceId) => directory.resolve({ deviceId, name: words.someone, colour: 1 }).name;
+  const now = listed([...new Set(voters.map(nameOf))]) || words.someone;
+  if (choice === 'majority') return words.confirmers.pendingMajority[pending](now);
+  return voters.every(voter => directory.isSame(voter, choice))
+    ? words.confirmers.pendingUpdate(now)
+    : words.confirmers.pendingPerson[pending](now, nameOf(choice));
+}
+
+export function pendingLine(session: SpaceSession): TemplateResult | typeof nothing {
+  const confirmers = confirmersOf(session);
+  const sentence = confirmers && pendingSentence(session, confirmers);
+  return sentence === undefined ? nothing : html`<p class="promise pending">${sentence}</p>`;
+}
+
+export async function askWhoConfirms(session: SpaceSession): Promise<void> {
+  const confirmers = confirmersOf(session);
+  if (confirmers === undefined) return;
+  const { choice, voters } = confirmers;
+  const said = words.confirmers;
+  const mayChange = isAdmin(session) || voters.some(voter => isOwnChoice(session, voter));
+  const directory = directoryOf(session);
+  const removed = session.lockState()?.removed ?? [];
+  const person = choice === undefined || choice === 'majority' ? session.deviceId : choice;
+  const people = directory
+    .everyone()
+    .filter(({ deviceId }) => directory.devicesOf(deviceId).some(one => !removed.includes(one)));
+  const option = (value: string, isChosen: boolean, { label, help }: { label: string; help: string }) =>
+    html`<label class="tick whole">
+      <input type="radio" name="rule" value=${value} ?checked=${isChosen} ?disabled=${!mayChange} />
+      <span><strong>${label}</strong><br />${help}</span>
+    </label>`;
+  const tickPerson = ({ target }: Event): void =>
+    (target as HTMLSelectElement).form?.querySelector<HTMLElement>('[value=person]')?.click();
+  const form = await askFor(
+    mayChange ? said.question : said.readOnly,
+    html`${option('person', choice !== 'majority', said.person)}
+      <label class="whole">
+        <select name="person" aria-label=${said.who} ?disabled=${!mayChange} @change=${tickPerson}>
+          ${people.map(
+            ({ deviceId, name }) =>
+              html`<option value=${deviceId} ?selected=${directory.isSame(deviceId, person)}>
+                ${name}
+              </option>`,
+          )}
+        </select>
+      </label>
+      ${option('majority', choice === 'majority', said.majority)} ${pendingLine(session)}`,
+  );
+  if (form === undefined || !mayChange) return;
+  session.group.confirmers?.choose(
+    form.get('rule') === 'majority' ? 'majority' : (form.get('person') as DeviceId),
+  );
+}
+
+export const whoConfirmsButton = (session: SpaceSession): TemplateResult =>
+  html`<button type="button" class="button" @click=${() => void askWhoConfirms(session)}>
+    ${words.confirmers.open}
+  </button>`;

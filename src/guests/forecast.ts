@@ -1,0 +1,53 @@
+/** What a guest can tell about a request while nobody decides (GUEST18). It never says "Confirmed". */
+import { nodeHashOf, requestKeyOf } from './answer.ts';
+import type { GuestPerson, ShownRequest } from './person.ts';
+import type { QueueEntry } from './queue.ts';
+import { membersReceiptKey, receiptKeyOf, type View } from './view.ts';
+
+export type Forecast = 'first' | 'contested';
+
+/** Everybody's undecided requests for a slot: those in the view, and those that are only in the queue. */
+export function undecidedFor({ receipts }: View, queue: readonly QueueEntry[], item: string): QueueEntry[] {
+  const received = Object.entries(receipts).flatMap(([guest, { requests = [] }]) =>
+    requests.flatMap(one =>
+      one.state === 'received' ? { ...one, guest, item: one.shownAs ?? one.item } : [],
+    ),
+  );
+  const sent = queue.filter(({ guest, since }) => (receipts[guest]?.revision ?? 0) < since);
+  return [...received, ...sent].filter(one => nodeHashOf(one.item) === nodeHashOf(item));
+}
+
+/**
+ * Lowers the person's counts of rivals. `view` must have been fetched after `queue`, since a request moves from one to
+ * the other. The first count includes later entries, whose answers may have reached the inbox first.
+ */
+export function recount(person: GuestPerson, view: View, queue: readonly QueueEntry[]): void {
+  const own = receiptKeyOf(person.id);
+  const { rivals } = person;
+  const counts = person.requests.flatMap(request => {
+    const { item, place, since, state } = request;
+    if (state !== 'sent' || !(membersReceiptKey in view.receipts)) return [];
+    const line = undecidedFor(view, queue, item);
+    if (!line.some(one => one.guest === own && requestKeyOf(one) === requestKeyOf(request))) return [];
+    const { length } = line.filter(
+      one =>
+        (one.guest !== own || one.since < since) && (one.place === place || one.place === 0 || place === 0),
+    );
+    return [[since, Math.min(length, rivals.get(since) ?? length)] as const];
+  });
+  person.rivals = new Map(counts);
+}
+
+export function forecastOf(view: View, person: GuestPerson, request: ShownRequest): Forecast | undefined {
+  const { content, receipts, isFull } = view;
+  const { item, shownAs = item, place, since, state } = request;
+  if (content.kind !== 'sheet' || !(membersReceiptKey in receipts)) return undefined;
+  const slot = content.items.find(({ id }) => id === shownAs);
+  const mayBeRefused =
+    (isFull && person.receipt === undefined) || person.answer.requests.length > content.limit;
+  const counted = state === 'sent' && !mayBeRefused ? person.rivals.get(since) : undefined;
+  const rivals = state === 'received' ? request.ahead : counted;
+  if (slot === undefined || rivals === undefined) return undefined;
+  const free = place === 0 ? slot.free : Math.min(slot.free, slot.takenSeats?.includes(place) ? 0 : 1);
+  return rivals < free ? 'first' : 'contested';
+}

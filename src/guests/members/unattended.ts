@@ -1,0 +1,88 @@
+/** Serves a space that no screen shows: takes guests' answers in, decides if this device may, and publishes (GUEST19). */
+import { catalogueIdOf } from '../../base/ids.ts';
+import type { Decisions } from '../../bookings/booking-sheet.ts';
+import { DecisionRecord } from '../../replica/group/decision-record.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { BookingService, sheetsOf } from '../../space/services/bookings.ts';
+import { decidersOf } from '../../space/services/decisions.ts';
+import { GroupService } from '../../space/services/group.ts';
+import type { MailboxService } from '../../space/services/mailbox.ts';
+import { NamesService } from '../../space/services/names.ts';
+import { within } from '../../space/until.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { inboxTokenOf } from '../keys.ts';
+import { liveLinks } from './links.ts';
+import { readGuests } from './records.ts';
+import { serveGuests } from './serve.ts';
+import { linkKeysOf } from './views.ts';
+
+/** Longer than any timer of a desk. A request that is open after that waits for a person or a ticket. */
+const blockedAfterMs = 12_000;
+/** A decision can lead to another request, as when a waiting list moves up. */
+const followUpMs = 500;
+
+export interface VisitOutcome {
+  readonly hasNewAnswers: boolean;
+  /** Another visit would do nothing until a mailbox changes. */
+  readonly isDone: boolean;
+}
+
+const catalogueOf = ({ documents, spaceId }: SpaceRuntime) =>
+  documents.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
+
+export const inboxTokensOf = (runtime: SpaceRuntime): Uint8Array[] =>
+  liveLinks(catalogueOf(runtime).document, runtime.replica.gate).flatMap(({ id, secret }) =>
+    secret ? [inboxTokenOf(linkKeysOf(id, secret))] : [],
+  );
+
+/** `runtime` has no links to peers, and has fetched `mailbox`, so it knows of any takeover that was uploaded. */
+export async function serveUnattended(runtime: SpaceRuntime, mailbox: MailboxService): Promise<VisitOutcome> {
+  const { documents, platform, replica } = runtime;
+  if (replica.isReader || runtime.locks.isRemoved) return { hasNewAnswers: false, isDone: true };
+  const hasSheets = sheetsOf(catalogueOf(runtime), documents).list().length > 0;
+  // In any other slot, the member would take the first seat from the tab that has it.
+  const bookings =
+    hasSheets && platform.disk.slot === 0
+      ? new BookingService(runtime, new GroupService(runtime))
+      : undefined;
+  const decisions = bookings?.knownDecisions() ?? recordedDecisions(runtime);
+  const guests = serveGuests(runtime, new NamesService(runtime), { mailbox, decisions });
+  const { links } = guests;
+  const answers = (): string =>
+    JSON.stringify(links.map(({ documentId }) => readGuests(runtime.replica.document(documentId))));
+  const before = answers();
+  await guests.sync();
+  const isDecided = bookings
+    ? await decideAlone(runtime, bookings, decisions)
+    : !hasSheets || !decidersOf(runtime).includes(replica.deviceId);
+  await guests.sync();
+  const { failure } = await mailbox.sync();
+  return {
+    hasNewAnswers: answers() !== before,
+    isDone: isDecided && guests.isSettled && failure === undefined,
+  };
+}
+
+function recordedDecisions({ driver, spaceId }: SpaceRuntime): Decisions {
+  const record = new DecisionRecord(nobleCrypto, spaceId, driver);
+  return { wish: name => record.wish(name), owners: resource => record.owners(resource, new Map()) };
+}
+
+/** Waits while the only voter works through the requests. False if it did not come to lead, or its disk is behind. */
+async function decideAlone(
+  runtime: SpaceRuntime,
+  bookings: BookingService,
+  decisions: Decisions,
+): Promise<boolean> {
+  const { driver, platform, replica } = runtime;
+  const { group } = replica;
+  if (group === undefined) return false;
+  const { voters, isChanging, isPaused } = group.view();
+  if (voters.length !== 1 || voters[0]?.isSelf !== true || isChanging || isPaused) return true;
+  if (!(await within(platform, blockedAfterMs, driver, () => group.view().decides))) return false;
+  const isAwaited = (): boolean => bookings.desk?.isAwaited(name => decisions.wish(name)) === true;
+  const advances = (ms: number, count = group.machine?.changedWishes.length): Promise<boolean> =>
+    within(platform, ms, driver, () => group.machine?.changedWishes.length !== count);
+  while ((await advances(followUpMs)) || (isAwaited() && (await advances(blockedAfterMs)))) continue;
+  return group.hasStored(group.member?.status().lastIndex ?? 0) && runtime.replica.group === group;
+}

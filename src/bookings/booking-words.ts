@@ -36,6 +36,7 @@ export function wishWords(
     holders,
     heldUntil = '',
     hasRoom = true,
+    isNumbered = true,
     next = nextWords(group, () => undefined),
   }: {
     readonly agreed: number;
@@ -44,11 +45,12 @@ export function wishWords(
     readonly holders?: string | undefined;
     readonly heldUntil?: string;
     readonly hasRoom?: boolean;
+    readonly isNumbered?: boolean;
     readonly next?: string;
   },
 ): WishWords {
   if (state !== undefined && isDecided(state) && !isWithdrawn && 'place' in state) {
-    const which = place === 0 ? `No. ${String(state.place)}. ` : '';
+    const which = place === 0 && isNumbered ? `No. ${String(state.place)}. ` : '';
     return {
       tone: 'safe',
       words: `${which}Confirmed`,
@@ -71,7 +73,7 @@ export function wishWords(
   if (state?.type === 'expired')
     return { tone: 'broken', words: 'No longer held: the time ran out', actions: ['put-away'] };
   if (state?.type === 'reserved' && isHeld && !isWanted && !isWithdrawn) {
-    const which = place === 0 ? `No. ${String(state.place)}. ` : '';
+    const which = place === 0 && isNumbered ? `No. ${String(state.place)}. ` : '';
     const waits = group?.decides === true ? '' : `. You can confirm it when ${next} is online`;
     return {
       tone: 'waiting',

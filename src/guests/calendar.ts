@@ -1,4 +1,5 @@
 /** One event as an iCalendar file (RFC 5545). The app's library for that would be a third of the guests' page. */
+import { calendarSequence } from '../base/calendar-sequence.ts';
 import type { TimeSpan } from '../ui/time-span.ts';
 
 const utc = (ms: number): string => new Date(ms).toISOString().replace(/[-:]|\.\d+/g, '');
@@ -21,6 +22,7 @@ export function calendarOf(
   summary: string,
   { startMs, endMs, zone, isAllDay }: TimeSpan,
   nowMs: number,
+  description = '',
 ): string {
   const timeOf = (ms: number): string => (isAllDay ? `;VALUE=DATE:${dayIn(zone, ms)}` : `:${utc(ms)}`);
   const textOf = (text: string): string => text.replace(/[\\;,]/g, '\\$&').replace(/\p{Cc}+/gu, ' ');
@@ -31,9 +33,11 @@ export function calendarOf(
     'BEGIN:VEVENT',
     `UID:${textOf(uid)}@peerloom`,
     `DTSTAMP:${utc(nowMs)}`,
+    `SEQUENCE:${String(calendarSequence(nowMs))}`,
     `DTSTART${timeOf(startMs)}`,
     `DTEND${timeOf(endMs)}`,
     `SUMMARY:${textOf(summary)}`,
+    ...(description === '' ? [] : [`DESCRIPTION:${description.split('\n').map(textOf).join('\\n')}`]),
     'END:VEVENT',
     'END:VCALENDAR',
     '',

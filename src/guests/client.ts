@@ -1,14 +1,8 @@
 /** A guest's browser, without a screen or a timer: it reads the view, and keeps its people's answers in the inbox. */
 import { equalBytes, fromHex, toHex } from '../base/bytes.ts';
 import type { MailboxFailure } from '../mailbox/ports.ts';
-import {
-  cleanGuestName,
-  isSameName,
-  parseAnswer,
-  requestKeyOf,
-  type GuestAnswer,
-  type GuestRequest,
-} from './answer.ts';
+import { isSameName, parseAnswer, requestKeyOf, type GuestAnswer, type GuestRequest } from './answer.ts';
+import { decodeDraft, draftKeyOf, encodeDraft, type Draft } from './draft.ts';
 import { recount, undecidedFor } from './forecast.ts';
 import { encodeFragment, inboxTokenOf, keyBytes, viewTokenOf, type LinkKeys, type Tools } from './keys.ts';
 import { fetchParts, HostFailure, idOf, signPut, store, type Host } from './parts.ts';
@@ -20,8 +14,9 @@ import {
   type GuestStorage,
   type ShownRequest,
 } from './person.ts';
+import { repliesFor } from './question-replies.ts';
 import { RequestQueue } from './queue.ts';
-import { openAnswer, sealAnswer, sealingSecretOf } from './sealed-answer.ts';
+import { fitsInbox, openAnswer, sealAnswer, sealingSecretOf } from './sealed-answer.ts';
 import { isClosed, marksOf, openView, receiptKeyOf, type View } from './view.ts';
 
 export interface GuestPorts extends Tools {
@@ -33,6 +28,22 @@ export interface GuestPorts extends Tools {
 
 /** `missing`: the host has no view. It has expired or was lost, and the next member publishes it again. */
 export type LinkState = 'loading' | 'open' | 'missing' | 'ended' | 'newer' | 'damaged';
+
+/** Undefined if it is beyond a limit. */
+function checked(draft: GuestAnswer): GuestAnswer | undefined {
+  const answer = parseAnswer(JSON.stringify(draft));
+  return answer && fitsInbox(answer) ? answer : undefined;
+}
+
+function withRequest(
+  person: GuestPerson,
+  request: Omit<GuestRequest, 'since'>,
+  reply: string,
+): Pick<GuestAnswer, 'requests' | 'replies'> {
+  const since = person.answer.revision + 1;
+  const requests = [...person.requests.filter(stands), { ...request, since }];
+  return { requests, replies: repliesFor(requests, person.own, new Map([[since, reply]])) };
+}
 
 export class GuestClient {
   state: LinkState = 'loading';
@@ -60,7 +71,10 @@ export class GuestClient {
 
   /** Opens this person's answer on any device. */
   get personalFragment(): string {
-    return encodeFragment({ ...this.#link, seed: this.person.seed });
+    return this.fragmentOf(this.person);
+  }
+  fragmentOf({ seed }: GuestPerson): string {
+    return encodeFragment({ ...this.#link, seed });
   }
   get answer(): GuestAnswer {
     return this.person.answer;
@@ -70,6 +84,26 @@ export class GuestClient {
   }
   get requests(): ShownRequest[] {
     return this.person.requests;
+  }
+
+  /** Stores what the shown person has typed or ticked and not sent. */
+  storeDraft(draft: Draft): void {
+    const person = this.people.includes(this.person) ? this.person.id : '';
+    this.#ports.storage.set(
+      draftKeyOf(this.#link),
+      encodeDraft({ ...draft, person, revision: this.answer.revision }),
+    );
+  }
+  /** Shows the person of the stored draft, unless they have answered since or the link is another's. */
+  restoreDraft(): Draft {
+    const stored = decodeDraft(this.#ports.storage.get(draftKeyOf(this.#link)));
+    if (stored === undefined) return {};
+    const { person: id, revision, ...draft } = stored;
+    const person = this.people.find(one => one.id === id) ?? this.newPerson();
+    if (person.answer.revision !== revision || (this.#link.seed && id !== '' && person !== this.person))
+      return {};
+    this.person = person;
+    return draft;
   }
 
   /** They join `people` with their first answer. */
@@ -95,37 +129,51 @@ export class GuestClient {
 
   /** These resolve to false if the link is not open, or the answer would be beyond a limit. */
   reply(name: string, replies: GuestAnswer['replies']): Promise<boolean> {
-    return this.#change(name, () => ({ replies }));
+    return this.#change(this.person, name, () => ({ replies }));
   }
-  book(name: string, item: string, place = 0): Promise<boolean> {
+  /** `reply`: to the sheet's question. False also if sign-up is closed. */
+  book(name: string, item: string, place = 0, reply = ''): Promise<boolean> {
+    const { person } = this;
     const view = this.view?.sequence;
-    return this.#change(name, (standing, since) => ({
-      requests: [...standing, { item, place, since, view }],
-    }));
+    return this.#change(person, name, () =>
+      this.isSignUpClosed ? undefined : withRequest(person, { item, place, view }, reply),
+    );
   }
-  cancel(name: string, request: GuestRequest): Promise<boolean> {
-    return this.#change(name, standing => ({
-      requests: standing.filter(one => requestKeyOf(one) !== requestKeyOf(request)),
-    }));
+  cancel(name: string, request: GuestRequest, person = this.person): Promise<boolean> {
+    return this.#change(person, name, () => {
+      const requests = person.requests.filter(
+        one => stands(one) && requestKeyOf(one) !== requestKeyOf(request),
+      );
+      return { requests, replies: repliesFor(requests, person.own) };
+    });
+  }
+  get isSignUpClosed(): boolean {
+    return this.view?.content.kind === 'sheet' && this.view.content.isClosed === true;
+  }
+  /** Whether the shown person's answer has room for one more request with this reply. */
+  fitsReply(name: string, reply: string): boolean {
+    const { person } = this;
+    const view = this.view?.sequence;
+    const changed = withRequest(person, { item: '0'.repeat(16), place: 0xffff, view }, reply);
+    return checked({ ...changed, name, view, revision: person.answer.revision + 1 }) !== undefined;
   }
 
   #change(
+    person: GuestPerson,
     name: string,
-    change: (standing: GuestRequest[], revision: number) => Partial<GuestAnswer>,
+    change: () => Partial<GuestAnswer> | undefined,
   ): Promise<boolean> {
-    const { person, view: shown } = this;
+    const shown = this.view;
     return this.#inTurn(async () => {
       // Another device may have answered since.
       await this.#exchange();
       const { view } = this;
       const revision = person.answer.revision + 1;
-      const changed = change(person.requests.filter(stands), revision);
+      const changed = change();
       // Writers of 1.2 read one view for all requests, so it is that of the earliest which they may lack.
       const isPending = person.requests.some(({ state }) => state === 'unsent' || state === 'sent');
       const seen = isPending ? person.own.view : shown?.sequence;
-      const answer = parseAnswer(
-        JSON.stringify({ ...person.answer, ...changed, revision, name: cleanGuestName(name), view: seen }),
-      );
+      const answer = changed && checked({ ...person.answer, ...changed, revision, name, view: seen });
       // A paused view has no receipts to continue from.
       if (answer === undefined || view === undefined || view.content.kind === 'paused') return false;
       this.#loadPeople(view, person);
@@ -181,7 +229,8 @@ export class GuestClient {
     if (part?.bytes === undefined) return;
     const opened = await openView(this.#ports, this.#link, part.bytes);
     this.#viewPart = part.id;
-    if (opened === 'ended') this.#ports.storage.delete(answersKeyOf(this.#link));
+    if (opened === 'ended')
+      for (const keyOf of [answersKeyOf, draftKeyOf]) this.#ports.storage.delete(keyOf(this.#link));
     if (typeof opened === 'string') {
       this.state = opened;
       this.view = undefined;

@@ -1,7 +1,7 @@
 /** Guest links on whole runtimes in virtual time. The stand-in cipher hides nothing; formats.test.ts has the real one. */
 import { expect, test } from 'vitest';
 import { firstPageIdOf, type DocumentId } from '../base/ids.ts';
-import { addBookable, readBookings, sheetTree } from '../bookings/booking-sheet.ts';
+import { addBookable, addWish, readBookings, sheetTree } from '../bookings/booking-sheet.ts';
 import { diskOf, mailboxesOf } from '../sim/year/erasures.ts';
 import { itemsOf, openAsGuest } from '../sim/year/guest.ts';
 import { addGuestDocuments, pollId, shiftsId } from '../sim/year/guests.ts';
@@ -13,7 +13,9 @@ import { datedTitle, encodeSpan } from '../ui/time-span.ts';
 import { removeDocument } from '../workspace/model/catalogue.ts';
 import { addAnswer, pollTree, readPoll } from '../workspace/model/poll.ts';
 import type { GuestClient } from './client.ts';
+import { forecastOf } from './forecast.ts';
 import { guestLimits } from './limits.ts';
+import { replyOf } from './members/guest-requests.ts';
 import { entryOf } from './members/links.ts';
 import { readGuests, sharedNames } from './members/records.ts';
 import { claim, linkBy } from '../sim/year/newcomers.ts';
@@ -600,4 +602,56 @@ test(
       await settle();
       expect(confirmed()).toHaveLength(20);
     }),
+);
+
+test('[GUEST18] a member’s request counts as a rival, and a later guest spoils no forecast', () =>
+  withLink(shiftsId, async ({ ana, bo, world, link, pia, settle }) => {
+    await ana.runtime.close();
+    await bo.visit();
+    await world.sleep(2000);
+    valuesOf(bo, shiftsId).transact(document => {
+      const bookable = readBookings(document, shiftsId).bookables[2]!;
+      addWish(document, { ...selfOf(bo), who: 'Bo', bookable, place: 0, random: new Uint8Array(8) });
+    });
+    await world.sleep(5000);
+    await bo.runtime.close();
+    const quin = await openAsGuest(world, link);
+    await book(pia, 2);
+    await book(quin, 2, 'Quin');
+    await pia.refresh();
+    const forecasts = () =>
+      [pia, quin].map(({ view, person }) => forecastOf(view!, person, person.requests[0]!));
+    expect([...statesOf(pia), ...forecasts()]).toEqual(['sent', 'first', 'contested']);
+    await bo.visit();
+    await settle(quin);
+    expect([...statesOf(pia), ...forecasts()]).toEqual(['received', 'first', 'contested']);
+  }));
+
+test(
+  '[GUEST20] the largest answer is taken in, and its replies outlast an answer that lacks them',
+  rest,
+  () =>
+    withLink(
+      shiftsId,
+      async ({ ana, pia, settle }) => {
+        const name = '寿'.repeat(guestLimits.nameLength);
+        const reply = 'x'.repeat(31);
+        while (pia.fitsReply(name, reply))
+          expect(await pia.book(name, itemsOf(pia)[2]!, 0, reply)).toBe(true);
+        const expected = pia.requests.map(() => reply);
+        expect(expected.length).toBeGreaterThan(15);
+        const { document } = valuesOf(ana, shiftsId);
+        for (let round = 0; round < 2; round++) {
+          await settle();
+          expect(
+            document
+              .map('wishes')
+              .keys()
+              .map(wish => replyOf(document, wish)),
+          ).toEqual(expected);
+          await pia.reply('Pia', {});
+        }
+      },
+      30,
+    ),
 );

@@ -15,6 +15,8 @@ export const guestLimits = {
   /** By all guests of a sheet. The group never forgets a request, and keeps 65,536. */
   requests: 1000,
   nameLength: 60,
+  /** To a sheet's question. All of one guest's must fit `pollAnswers` keys, which is 700 bytes. */
+  replyLength: 120,
   answerBytes: 4096,
   /** A page before compression, in UTF-16 units of JSON. It is stored in one transaction. */
   pageLength: 150_000,

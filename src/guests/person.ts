@@ -9,6 +9,7 @@ import {
   type GuestRequest,
 } from './answer.ts';
 import { derive, type LinkKeys, type Tools } from './keys.ts';
+import { repliesFor } from './question-replies.ts';
 import { guestIdOf } from './sealed-answer.ts';
 import { receiptKeyOf, type Receipt, type ReceivedRequest, type RequestState, type View } from './view.ts';
 
@@ -73,7 +74,11 @@ export class GuestPerson {
     return {
       revision: receipt.revision,
       name: own.name,
-      replies: Object.fromEntries(replies),
+      // No receipt has the replies to a sheet's question.
+      replies:
+        view?.content.kind === 'sheet'
+          ? repliesFor(receipt.requests ?? [], own)
+          : Object.fromEntries(replies),
       requests: receipt.requests ?? [],
     };
   }

@@ -7,6 +7,7 @@ import { guestIdPrefix, type DeviceId } from '../base/ids.ts';
 import { isWeakKey } from '../base/weak-keys.ts';
 import { parseAnswer, type GuestAnswer } from './answer.ts';
 import { derive, keyBytes, seal, signatureBytes, unseal, type LinkKeys, type Tools } from './keys.ts';
+import { guestLimits } from './limits.ts';
 
 export interface SignedAnswer {
   readonly id: DeviceId;
@@ -21,6 +22,12 @@ export const guestIdOf = (signingKey: Uint8Array): DeviceId =>
 
 export const sealingSecretOf = (seed: Uint8Array, { publisher }: LinkKeys): Uint8Array =>
   derive('sealing', seed, publisher);
+
+/** Two keys, the seal's version, salt and tag, and the signature. */
+const envelopeBytes = 3 * keyBytes + 1 + 16 + signatureBytes;
+/** Writers do not download a larger one. */
+export const fitsInbox = (answer: GuestAnswer): boolean =>
+  utf8(JSON.stringify(answer)).length + envelopeBytes <= guestLimits.answerBytes;
 
 export async function sealAnswer(
   tools: Tools,

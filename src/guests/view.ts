@@ -66,6 +66,11 @@ export interface PollContent {
 
 export interface SheetContent {
   readonly kind: 'sheet';
+  readonly description?: string | undefined;
+  /** Asked with each booking. No view has the replies (GUEST20). */
+  readonly question?: string | undefined;
+  /** No new requests (BOOK6). */
+  readonly isClosed?: true | undefined;
   /** Bookings per guest. */
   readonly limit: number;
   readonly items: readonly Slot[];
@@ -102,6 +107,7 @@ export interface View {
   readonly bells?: readonly string[];
 }
 
+/** No answer can change. A closed sheet still takes cancellations. */
 export const isClosed = ({ content }: View): boolean => content.kind === 'poll' && content.isClosed;
 
 /** The receipt that lists members' undecided requests. Versions before 1.3 count it, and do not publish it. */

@@ -85,6 +85,31 @@ export const documentStyles = css`
     line-height: 20px;
     overflow-wrap: anywhere;
   }
+  .address {
+    display: block;
+    width: fit-content;
+    padding-block: 4px;
+    color: var(--thread);
+    overflow-wrap: anywhere;
+  }
+  .description {
+    width: 100%;
+    margin-top: 8px;
+    padding: 4px 0;
+    border: 0;
+    background: none;
+    color: var(--ink);
+    font-size: 16px;
+  }
+  .description::placeholder {
+    color: var(--ink-3);
+    opacity: 1;
+  }
+  @media (max-width: 699px) {
+    .description {
+      min-height: 44px;
+    }
+  }
   .own-name {
     display: flex;
     flex-wrap: wrap;

@@ -17,7 +17,7 @@ export const formStyles = css`
     color: var(--ink-2);
     font-size: 14px;
   }
-  .fields :is(input, select) {
+  .fields :is(input, select, textarea) {
     width: 100%;
     min-height: 36px;
     padding: 4px 8px;

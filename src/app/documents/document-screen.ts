@@ -184,7 +184,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
   }
 
   /** Asks a guest who has not chosen a name for one, from when `isNeeded` is first true. */
-  protected namePrompt(label: string, isNeeded: boolean): TemplateResult | typeof nothing {
+  protected namePrompt(isNeeded: boolean, label: string = words.ownName): TemplateResult | typeof nothing {
     // It stays once it is filled in, or the lines would move under the finger.
     this.#asksName ||= isNeeded && !this.isReader && isDrawnName(this.session.profile().name);
     if (!this.#asksName) return nothing;

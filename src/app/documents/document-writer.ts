@@ -26,7 +26,7 @@ import type { ValuesSession } from '../session/document-session.ts';
 import type { Content, IncomingCard, Seat } from './incoming.ts';
 import { cardOf, wholeNoteOf } from './list-limits.ts';
 import { answerOf, lineOf, type ListItem } from './list.ts';
-import { descriptionLengthMax } from '../../workspace/model/date-poll.ts';
+import { descriptionLengthMax } from '../../workspace/model/description.ts';
 
 /** What a page takes in one go, in UTF-16 units: some milliseconds. */
 const pieceUnits = 64 * 1024;

@@ -4,6 +4,14 @@ import { quoted } from '../../workspace/model/agreed.ts';
 
 /** `verb`: "booked" or "voted for". */
 export const words = {
+  description: 'Description',
+  describe: 'Add a description',
+  ownName: 'Your own name',
+  forSomeone: {
+    name: 'Their name',
+    nameNeeded: 'Enter their name.',
+    refused: 'That wasn’t entered. It has changed meanwhile, or there is no room for more guests.',
+  },
   you: 'you',
   edit: 'Edit',
   affected: (names: string, count: number, verb: string): string =>

@@ -285,7 +285,7 @@ describe('people', () => {
       await page.viewport(390, 780);
       open(pollId);
       await button(/^North, /).click();
-      await textbox('Vote under the name').fill('Benedikt');
+      await textbox('Your own name').fill('Benedikt');
       await expect.element(button('North, 1 vote: Benedikt')).toBeVisible();
       location.hash = documentHref(session.spaceId, boardId);
       await expect.element(button('cloth, Benedikt')).toBeVisible();

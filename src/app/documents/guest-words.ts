@@ -2,27 +2,26 @@
 import { guestLimits } from '../../guests/limits.ts';
 import type { ListedDocument } from './documents-controller.ts';
 
-const { guests, pollAnswers, slots, requests, requestsPerGuest } = guestLimits;
+const { pollAnswers, slots } = guestLimits;
 
 const byKind = {
   poll: {
     about:
       'Guests can see and answer this poll, also while nobody is online. They see nothing else of the space.',
-    limits: `Up to ${String(guests)} guests and ${String(pollAnswers)} choices. Nothing stops one person from answering under several names.`,
+    limits: 'Nothing stops one person from answering under several names.',
     size: `A poll can have ${String(pollAnswers)} choices`,
     reminder: 'please answer',
   },
   bookings: {
-    about:
-      'Guests can ask for places on this sheet, and see nothing else of the space. Requests wait in line until the device that confirms bookings is online. The sheet says which that is.',
-    limits: `Up to ${String(guests)} guests, ${String(slots)} coming slots and ${requests.toLocaleString('en')} requests, with ${String(requestsPerGuest)} bookings for each guest.`,
+    about: 'Guests can ask for places on this sheet, and see nothing else of the space.',
+    limits: 'Requests wait in line until whoever confirms bookings opens Peerloom.',
     size: `A sheet can have ${String(slots)} coming slots`,
     reminder: 'please sign up for',
   },
   page: {
     about:
       'Guests can read this page as it is now, with any names in it, and nothing else of the space. They see later changes only when you publish them.',
-    limits: 'Up to about 15,000 words. Pictures, files, comments and links that open a space are left out.',
+    limits: 'Pictures, files, comments and links that open a space are left out.',
     size: 'A page can have about 15,000 words',
     reminder: 'please read',
   },

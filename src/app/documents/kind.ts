@@ -71,7 +71,7 @@ export interface Content {
   /** `title`: its name. */
   asMarkdown(session: SpaceSession, documentId: DocumentId, title: string): string;
   /** The Markdown to print, if that differs. */
-  asPaper?(session: SpaceSession, documentId: DocumentId, title: string): string;
+  asPaper?(session: SpaceSession, documentId: DocumentId, title: string, pagesBy?: PagesBy): string;
   upcoming?(session: SpaceSession, documentId: DocumentId): readonly Upcoming[];
   /**
    * Its tables, the most detailed one last: programs get only that one. Undefined: it is no document
@@ -98,3 +98,6 @@ export interface DocumentElement extends LitElement {
   /** Scrolls to a search result, by the key that `partsOf` gave it. `opens`: also opens it, if it can be. */
   reveal?(key: string, opens?: boolean): void;
 }
+
+/** What each printed page of a sheet is for. */
+export type PagesBy = 'name' | 'day';

@@ -7,13 +7,9 @@ import { whenIdle } from '../../space/tab/when-idle.ts';
 import { load } from '../chunks.ts';
 import { contentOf } from '../documents/by-kind.ts';
 import type { Content } from '../documents/kind.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { Printed } from '../documents/print-request.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 
-export interface Printed {
-  readonly session: SpaceSession;
-  readonly document: ListedDocument;
-}
 interface Ready {
   readonly kind: ListedDocument['kind'];
   readonly paper: Awaited<ReturnType<typeof load.paper>>;
@@ -62,7 +58,7 @@ export class PrintController implements ReactiveController {
   #layOut(shown = this.#shown()): void {
     const { kind, paper, content } = this.#ready ?? {};
     if (shown === undefined || content === undefined || kind !== shown.document.kind) return;
-    paper?.layOut(shown.session, shown.document, content);
+    paper?.layOut(shown.session, shown.document, content, shown.pagesBy);
   }
 
   readonly #asked = ({ detail }: CustomEvent<Printed>): void => void this.print(detail).catch(console.error);
@@ -80,11 +76,5 @@ export class PrintController implements ReactiveController {
     await this.#ready?.paper.decoded();
     this.#isLaidOut = true;
     print();
-  }
-}
-
-declare global {
-  interface HTMLElementEventMap {
-    'print-asked': CustomEvent<Printed>;
   }
 }

@@ -5,7 +5,7 @@
  * The browser's own menu prints as soon as the page has heard of it. So all of this happens at once,
  * without waiting for anything.
  */
-import type { Content } from '../documents/kind.ts';
+import type { Content, PagesBy } from '../documents/kind.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
@@ -17,14 +17,15 @@ let sheet: HTMLElement | undefined;
 
 export function layOut(
   session: SpaceSession,
-  { documentId, kind, shown }: ListedDocument,
+  { documentId, kind, shown }: Pick<ListedDocument, 'documentId' | 'kind' | 'shown'>,
   content: Content,
+  pagesBy?: PagesBy,
 ): void {
   clearSheet();
   const page = kind === 'page' ? withVersions(session, session.pageOf(documentId)) : undefined;
   const markdown =
     page?.text ??
-    content.asPaper?.(session, documentId, shown) ??
+    content.asPaper?.(session, documentId, shown, pagesBy) ??
     content.asMarkdown(session, documentId, shown);
   sheet = document.createElement('article');
   sheet.className = 'asPaper' in content ? 'print-sheet grid' : 'print-sheet';

@@ -77,5 +77,10 @@ export const words = {
     no: 'Keep',
     yes: 'Remove',
   }),
+  recovery: {
+    title: 'What if you lose this device?',
+    about: 'A guest link doesn’t bring your space back. A recovery code does, with everyone’s answers.',
+    yes: 'Set up a recovery code',
+  },
   shared: 'Shared with guests.',
 };

@@ -16,8 +16,10 @@ import { formStyles } from '../../ui/form.styles.ts';
 import { whenOf } from '../../ui/when.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import '../news/ws-notify-switch.ts';
+import { hasCode } from '../people/has-code.ts';
 import { appRoot } from '../session/app-root.ts';
 import { frameWords } from '../session/frame-words.ts';
+import { settingsHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { copyPage, isOutdated } from './page-copy.ts';
 import { statusWords, words } from './words.ts';
@@ -75,6 +77,7 @@ class WsGuestLink extends LitElement {
   session!: SpaceSession;
   service!: GuestService;
   document!: ListedDocument;
+  offersCode = false;
   @state() private showsNames = false;
   @state() private selected: readonly DeviceId[] = [];
   @state() private remark = '';
@@ -155,11 +158,19 @@ class WsGuestLink extends LitElement {
       <p>${about}</p>
       <p><small>${limits}</small></p>
       ${links.length === 0 ? this.#offer(guests.length > 0) : links.map(link => this.#link(link))}
+      ${this.offersCode && links.length > 0 ? this.#codeOffer() : nothing}
       ${hasRequests(document) && links.length > 0 ? html`<ws-notify-switch for-push></ws-notify-switch>` : nothing}
       <p role="status">${isEnding ? words.ending : this.remark}</p>
       <p role="alert">${this.problem}</p>
       ${guests.length === 0 ? nothing : this.#answers(guests)}
     </dialog>`;
+  }
+
+  #codeOffer(): TemplateResult {
+    const { title, about, yes } = words.recovery;
+    return html`<h3>${title}</h3>
+      <p>${about}</p>
+      <p><a class="button" href=${settingsHref} @click=${() => this.dialog.close()}>${yes}</a></p>`;
   }
 
   #offer(hasGuests: boolean): TemplateResult {
@@ -233,8 +244,19 @@ class WsGuestLink extends LitElement {
 }
 
 export async function showGuestLink(session: SpaceSession, listed: ListedDocument): Promise<void> {
-  const [service] = await Promise.all([session.guests?.(), findPublicRoot()]);
-  if (service) document.body.append(Object.assign(new WsGuestLink(), { session, service, document: listed }));
+  const { runtime } = session;
+  const [service, isCovered] = await Promise.all([
+    session.guests?.(),
+    runtime && hasCode(runtime),
+    findPublicRoot(),
+  ]);
+  const isAlone = session.status().devices.length === 0;
+  const offersCode =
+    isCovered === false && (isAlone || readGuestLinks(session.catalogue.document).length === 0);
+  if (service)
+    document.body.append(
+      Object.assign(new WsGuestLink(), { session, service, document: listed, offersCode }),
+    );
 }
 
 declare global {

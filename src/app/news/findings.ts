@@ -49,6 +49,8 @@ export interface NewsEntry {
   readonly key: string;
   /** Where a mention is in a page's text. */
   readonly at?: number;
+  /** Of a guest on a sheet. */
+  readonly request?: { readonly wish: string; readonly did: 'asked' | 'cancelled' | 'changed' };
   readonly by?: DeviceId | undefined;
   /** The comment, or the title of the card or slot. */
   readonly text: string;
@@ -145,8 +147,8 @@ export class Finder {
   /** Guests' answers, the earliest first. Entries hold no names, so removing an answer leaves none here. */
   ofGuests(documentId: DocumentId): NewsEntry[] {
     return readGuests(this.#session.valuesOf(documentId).document).flatMap(
-      ({ id, revision, receivedMs, isRemoved }) =>
-        isRemoved
+      ({ id, revision, receivedMs, isRemoved, enteredBy }) =>
+        isRemoved || enteredBy === this.#reader.deviceId
           ? []
           : {
               id: `${id} ${String(revision)}`,

@@ -14,6 +14,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { Finder, type NewsEntry } from './findings.ts';
 import { closeEntry } from '../../workspace/model/review.ts';
 import { readGuestLinks } from '../../guests/members/links.ts';
+import { guestBookingsIn, guestSentence, withChanges } from './guest-bookings.ts';
 
 type Batch = Parameters<typeof loggedEditsOf>[0][number];
 
@@ -49,6 +50,16 @@ const isCovered = ({ type, key }: NewsEntry, at: number, entries: readonly NewsE
   entries.some(
     (other, n) => other.key === key && (other.type === 'assigned' || (other.type === type && n > at)),
   );
+
+/** Guests' requests count separately, so that a busy sheet pushes out no mention. */
+function latestOf(entries: readonly NewsEntry[]): NewsEntry[] {
+  const latest = new Set(
+    [true, false].flatMap(isGuests =>
+      entries.filter(entry => 'request' in entry === isGuests).slice(-entriesMax),
+    ),
+  );
+  return entries.filter(entry => latest.has(entry));
+}
 
 export class News {
   readonly #session: SpaceSession;
@@ -173,7 +184,11 @@ export class News {
     for (const documentId of new Set(
       readGuestLinks(session.catalogue.document).map(link => link.documentId),
     )) {
-      // One entry stands for all of a document's answers since its time.
+      if (documents.some(one => one.documentId === documentId && one.kind === 'bookings')) {
+        found.push(...guestBookingsIn(session, documentId, known, sinceMs));
+        continue;
+      }
+      // One entry stands for all of a poll's answers since its time.
       let isListed = this.entries.some(one => one.type === 'guests' && one.documentId === documentId);
       for (const entry of finder.ofGuests(documentId)) {
         if (known.has(entry.id) || entry.wallMs < sinceMs) continue;
@@ -187,7 +202,7 @@ export class News {
     const isAmong = (entry: NewsEntry, others: readonly NewsEntry[]): boolean =>
       others.some(({ id, text }) => id === entry.id && text === entry.text);
     const fresh = [
-      ...found.filter(({ id }) => !known.has(id) && known.add(id)),
+      ...withChanges(found.filter(({ id }) => !known.has(id) && known.add(id))),
       ...notices.filter(one => !isAmong(one, this.entries)),
     ];
     const entries = [...this.entries, ...fresh]
@@ -195,16 +210,18 @@ export class News {
         entry.type === 'notice' ? isAmong(entry, notices) : !isCovered(entry, at, every),
       )
       // Its answers may all have been removed.
-      .filter(
-        ({ type, documentId, wallMs }) =>
-          type !== 'guests' || finder.ofGuests(documentId).some(one => one.wallMs >= wallMs),
+      .filter(entry =>
+        entry.request
+          ? guestSentence(session, entry) !== undefined
+          : entry.type !== 'guests' ||
+            finder.ofGuests(entry.documentId).some(one => one.wallMs >= entry.wallMs),
       )
       .filter(({ type, documentId }) => (type !== 'poll' && type !== 'closed') || documentId !== watched);
     this.#change(
       {
         clock: unseen.clock,
         changed: [...changed],
-        entries: entries.slice(-entriesMax),
+        entries: latestOf(entries),
         known: [...known].slice(-knownMax),
       },
       fresh,

@@ -12,6 +12,13 @@ export const words = {
   allSeen: 'Mark all as seen',
   notify: 'Notify me of mentions and booking answers while a tab is open',
   push: 'Notify me of mentions and waiting requests, also with the tab closed (experimental)',
+  guest: {
+    asked: (name: string): string => `${name} asked for a place`,
+    booked: (name: string): string => `${name} booked`,
+    noPlace: (name: string): string => `${name} got no place`,
+    cancelled: (name: string): string => `${name} cancelled`,
+    changed: (name: string): string => `${name} changed a booking`,
+  },
   withdrew: (name: string): string => `${name} (withdrawn)`,
   blocked: 'This browser blocks notifications from Peerloom. Allow them in its settings for this site.',
   sentence: (type: NewsEntry['type'], name: string): string =>

@@ -14,6 +14,7 @@ import type { DocumentsView, ListedDocument } from '../documents/documents-contr
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { located, type NewsEntry } from './findings.ts';
+import { guestSentence } from './guest-bookings.ts';
 import { newsOf, type News } from './news.ts';
 import { notify } from './notifications.ts';
 import './ws-notify-switch.ts';
@@ -92,8 +93,8 @@ export class WsNews extends LitElement {
     return this.view.documents.find(one => one.documentId === documentId);
   }
 
-  #textOf({ type, text, documentId, wallMs }: NewsEntry): string {
-    if (type !== 'guests') return text;
+  #textOf({ type, text, documentId, wallMs, request }: NewsEntry): string {
+    if (type !== 'guests' || request) return text;
     const guests = readGuests(this.session.valuesOf(documentId).document);
     return examples(
       guests
@@ -178,7 +179,10 @@ export class WsNews extends LitElement {
           entry =>
             html`<li>
               <button type="button" @click=${() => this.#goTo(entry)}>
-                <strong>${this.#sentence(entry)}</strong> <span dir="auto">${this.#textOf(entry)}</span>
+                <strong
+                  >${(entry.request && guestSentence(this.session, entry)) ?? this.#sentence(entry)}</strong
+                >
+                <span dir="auto">${this.#textOf(entry)}</span>
                 <small>${this.#documentOf(entry)?.shown} · ${whenOf(entry.wallMs, Date.now())}</small>
               </button>
             </li>`,

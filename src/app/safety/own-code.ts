@@ -4,6 +4,7 @@ import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { firstPageIdOf } from '../../base/ids.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
+import { hasCode } from '../people/has-code.ts';
 import { hasRecord } from '../people/person-keys.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 
@@ -12,10 +13,6 @@ const offeredKey = 'peerloom recovery offered';
 const offerAtSize = 300;
 const offerCheckMs = 60_000;
 const recordCheckMs = 5000;
-
-const hasCode = async (runtime: SpaceRuntime): Promise<boolean> =>
-  hasRecord() &&
-  (await (await import('../people/own-person.ts')).ownPerson(runtime)).record.current !== undefined;
 
 /** `beside`: an element of the space's frame. */
 export function watchOwnCode(session: SpaceSession, runtime: SpaceRuntime, beside: Element): void {

@@ -19,6 +19,10 @@ export const words = {
   verdict: {
     lost: ['You would lose this space.', 'Only this device is known to have it, apart from any backup.'],
     recent: ['You would lose your latest changes.', 'They aren’t known to be anywhere else yet.'],
+    onlyKey: [
+      'You would lose this space.',
+      'Only this device is known to have the key to its encrypted copy. A guest link doesn’t open it.',
+    ],
     lockedOut: [
       'The documents are safe, but you may come back as a stranger.',
       'Without a recovery code or another device of your own, you need a link, and your bookings and rights stay behind.',

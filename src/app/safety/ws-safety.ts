@@ -205,13 +205,18 @@ export class WsSafety extends LitElement {
       untilMs !== undefined ||
       (reach !== 'nowhere' && current.length > 0);
     const hasCopy = devices.length > 0 || hasMailbox || hasVault;
+    // Setting up a vault has the person store the space's link elsewhere.
+    const withoutWayBack = devices.length === 0 && !hasVault ? 'onlyKey' : 'lockedOut';
     const verdict = !hasCopy
       ? 'lost'
-      : current.length === 0 && !isInMailbox && !isInVault
+      : current.length === 0 &&
+          !isInMailbox &&
+          !isInVault &&
+          (key !== undefined || withoutWayBack === 'lockedOut')
         ? 'recent'
         : hasWayBack
           ? 'safe'
-          : 'lockedOut';
+          : withoutWayBack;
     const canUseMailbox = !hasMailbox && mailbox?.isOffered === true && !session.isReader;
     const next = nextStep(verdict, canUseMailbox, key !== undefined);
     const stateOf = (exists: boolean, isCurrent: boolean): string =>
@@ -289,7 +294,7 @@ function nextStep(
   if (verdict === 'lost') return canUseMailbox ? 'mailbox' : 'add';
   if (verdict === 'recent' && canUseMailbox) return 'mailbox';
   if (!hasCode) return 'code';
-  return verdict === 'lockedOut' ? 'add' : undefined;
+  return verdict === 'lockedOut' || verdict === 'onlyKey' ? 'add' : undefined;
 }
 
 const factList = (rows: readonly (readonly string[])[]): TemplateResult =>

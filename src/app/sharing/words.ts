@@ -6,6 +6,7 @@ import type { PastedRefusal } from '../../net/pasted.ts';
 
 export const words = {
   title: 'Share this space',
+  inviteMembers: 'Or invite members to the whole space',
   close: 'Close',
   link: 'Invitation link',
   copy: 'Copy',

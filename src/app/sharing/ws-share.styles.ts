@@ -10,6 +10,14 @@ export const styles = css`
     padding-bottom: 16px;
     border-bottom: 1px solid var(--line);
   }
+  .for-guests .primary {
+    display: flex;
+    margin-top: 8px;
+  }
+  .for-guests + h3 {
+    margin-bottom: 8px;
+    font-size: 15px;
+  }
   .tick {
     margin-bottom: 12px;
   }

@@ -53,7 +53,7 @@ export class WsShare extends LitElement {
     void findPublicRoot().then(() => this.requestUpdate());
     await this.updateComplete;
     showModal(this.dialog);
-    this.input?.focus();
+    (this.renderRoot.querySelector<HTMLElement>('.for-guests .primary') ?? this.input)?.focus();
   }
 
   /** Undefined where a guest would land anyway. */
@@ -122,15 +122,18 @@ export class WsShare extends LitElement {
 
   #body(): TemplateResult {
     const { session, view } = this;
-    // Whoever shares a poll or a sheet usually wants answers, not members.
-    const isPage = this.documents?.current.kind === 'page';
     return html`<div class="head">
         <h2 id="title">${words.title}</h2>
         <button type="button" class="close" @click=${() => this.dialog.close()}>
           ${icons.close}<span class="sr-only">${words.close}</span>
         </button>
       </div>
-      ${isPage ? nothing : this.#guestLink()}
+      ${
+        this.#leadsToGuests
+          ? html`${this.#guestLink()}
+              <h3>${words.inviteMembers}</h3>`
+          : nothing
+      }
       <ws-access
         .session=${session}
         .view=${view}
@@ -149,25 +152,40 @@ export class WsShare extends LitElement {
             >`
           : nothing
       }
-      ${isPage ? this.#guestLink() : nothing}
+      ${this.#leadsToGuests ? nothing : this.#guestLink()}
       <ws-lock-progress .session=${session} .view=${view}></ws-lock-progress>
       <ws-paste .texts=${session?.pasted} .spaceId=${session?.spaceId ?? ''}></ws-paste>
       <ws-links .session=${session} .view=${view}></ws-links>`;
   }
 
-  #guestLink(): TemplateResult | typeof nothing {
+  /** The document that is shown, if it can have a guest link on this server. */
+  get #forGuests(): ListedDocument | undefined {
     const { session } = this;
     const { current, absence, atHome, atSettings } = this.documents ?? {};
     if (!session || !current || absence !== undefined || atHome === true || atSettings === true)
-      return nothing;
-    if (session.mailbox?.status.isOffered !== true || !canHaveGuests(session, current)) return nothing;
+      return undefined;
+    return session.mailbox?.status.isOffered === true && canHaveGuests(session, current)
+      ? current
+      : undefined;
+  }
+  /** Whoever shares a poll or a sheet usually wants answers, not members. */
+  get #leadsToGuests(): boolean {
+    return (this.#forGuests?.kind ?? 'page') !== 'page';
+  }
+
+  #guestLink(): TemplateResult | typeof nothing {
+    const { session } = this;
+    const current = this.#forGuests;
+    if (!session || !current) return nothing;
     const open = (): void => {
       this.dialog.close();
       openGuestLink(this, session, current);
     };
     return html`<p class="for-guests">
       ${guestLinkWords.only(current.shown)}
-      <button type="button" class="button" @click=${open}>${guestLinkWords.open}</button>
+      <button type="button" class="button ${this.#leadsToGuests ? 'primary' : ''}" @click=${open}>
+        ${guestLinkWords.open}
+      </button>
     </p>`;
   }
 
@@ -185,14 +203,18 @@ export class WsShare extends LitElement {
         />
         <button
           type="button"
-          class="button ${this.#canSend ? '' : 'primary'} copy"
+          class="button ${this.#canSend || this.#leadsToGuests ? '' : 'primary'} copy"
           @click=${() => void this.#copy()}
         >
           ${copied === 'copied' ? html`${icons.check}${words.copied}` : html`${icons.copy}${words.copy}`}
         </button>
         ${
           this.#canSend
-            ? html`<button type="button" class="button primary" @click=${() => this.#send()}>
+            ? html`<button
+                type="button"
+                class="button ${this.#leadsToGuests ? '' : 'primary'}"
+                @click=${() => this.#send()}
+              >
                 ${icons.share}${words.send}
               </button>`
             : nothing

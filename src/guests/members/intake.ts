@@ -4,6 +4,7 @@ import type { Decisions } from '../../bookings/booking-sheet.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { SignedAnswer } from '../sealed-answer.ts';
 import { isClosed, receiptKeyOf, type View } from '../view.ts';
+import { repliesToCarry } from './guest-requests.ts';
 import type { LinkMailboxes } from './link-mailboxes.ts';
 import { ballotReconciler, pollTitleRecorder } from './poll.ts';
 import { deleteSuperseded, hasRoom, readGuests, revisionOf, storeAnswer } from './records.ts';
@@ -71,7 +72,13 @@ export function storeAnswers(target: Answerable, mailboxes: LinkMailboxes, earli
           signed,
           viewAt(signed.answer.view)?.receipts[receiptKeyOf(signed.id)],
         );
-        storeAnswer(document, signed, firstMs + line.length + at, askedMs, kept);
+        const carriedReplies = repliesToCarry(document, signed.id, signed.answer, kept);
+        storeAnswer(document, signed, {
+          receivedMs: firstMs + line.length + at,
+          askedMs,
+          kept,
+          carriedReplies,
+        });
         recordTitles(signed);
       });
 }

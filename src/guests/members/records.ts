@@ -16,6 +16,10 @@ export interface Guest extends GuestAnswer {
   readonly askedMs?: readonly number[];
   /** Wishes that stand although the answer lacks them (GUEST17). Undefined if a version before 1.3 took it in. */
   readonly kept?: readonly Value[] | undefined;
+  /** By wish: replies to the sheet's question that the answer lacks (GUEST20). */
+  readonly carriedReplies?: readonly (readonly [string, string])[];
+  /** The device of the member who acted for them (GUEST21). */
+  readonly enteredBy?: string | undefined;
   /** Then its answer is empty. */
   readonly isRemoved: boolean;
 }
@@ -24,6 +28,9 @@ const guestsOf = (document: Document) => document.map('guests');
 const keyOf = (revision: number, hash: string): string => `${String(revision).padStart(4, '0')}-${hash}`;
 /** In place of a hash, and above every one. */
 const removal = 'removed';
+
+const isTextPair = (value: unknown): value is [string, string] =>
+  Array.isArray(value) && typeof value[0] === 'string' && typeof value[1] === 'string';
 
 /** 0 for a guest who has not answered. */
 export const revisionOf = (document: Document, id: DeviceId): number =>
@@ -43,11 +50,22 @@ export function readGuest(document: Document, id: DeviceId): Guest | undefined {
       isRemoved: true,
     };
   const value = versions.get(key);
-  const [json, receivedMs, times, kept] = Array.isArray(value) ? (value as readonly Value[]) : [];
+  const [json, receivedMs, times, kept, carried, enteredBy] = Array.isArray(value)
+    ? (value as readonly Value[])
+    : [];
   const askedMs = Array.isArray(times) && times.every(time => typeof time === 'number') ? times : [];
   const answer = typeof json === 'string' ? parseAnswer(json) : undefined;
   return answer && typeof receivedMs === 'number'
-    ? { ...answer, id, receivedMs, askedMs, kept: Array.isArray(kept) ? kept : undefined, isRemoved: false }
+    ? {
+        ...answer,
+        id,
+        receivedMs,
+        askedMs,
+        kept: Array.isArray(kept) ? kept : undefined,
+        carriedReplies: Array.isArray(carried) ? carried.filter(isTextPair) : [],
+        enteredBy: typeof enteredBy === 'string' ? enteredBy : undefined,
+        isRemoved: false,
+      }
     : undefined;
 }
 
@@ -64,7 +82,11 @@ export const isWithdrawn = ({ replies, requests }: Guest): boolean =>
 export function sharedNames(guests: readonly Guest[], members: readonly string[]): string[] {
   const seen = new Set(members.map(nameKeyOf));
   const shared = new Map<string, string>();
-  for (const { name } of guests.filter(guest => !isWithdrawn(guest))) {
+  // Each booking that a member enters is a guest of its own.
+  const counted = guests.filter(
+    guest => !isWithdrawn(guest) && !(guest.enteredBy && guest.requests.length > 0),
+  );
+  for (const { name } of counted) {
     if (seen.has(nameKeyOf(name))) shared.set(nameKeyOf(name), name);
     seen.add(nameKeyOf(name));
   }
@@ -84,13 +106,24 @@ export function hasRoom(document: Document, id?: DeviceId): boolean {
 export function storeAnswer(
   document: Document,
   { id, answer, hash }: SignedAnswer,
-  receivedMs: number,
-  askedMs: readonly number[],
-  kept: readonly string[],
+  {
+    receivedMs,
+    askedMs = [],
+    kept = [],
+    carriedReplies = [],
+    enteredBy,
+  }: Omit<Guest, keyof GuestAnswer | 'id' | 'isRemoved'>,
 ): void {
   guestsOf(document)
     .map(id)
-    .set(keyOf(answer.revision, hash), [JSON.stringify(answer), receivedMs, askedMs, kept]);
+    .set(keyOf(answer.revision, hash), [
+      JSON.stringify(answer),
+      receivedMs,
+      askedMs,
+      kept,
+      carriedReplies,
+      enteredBy ?? null,
+    ]);
 }
 
 /** GUEST10. */

@@ -12,24 +12,22 @@ import {
 } from '../../bookings/booking-sheet.ts';
 import { conflictsIn } from '../../bookings/conflicts.ts';
 import { rivalsAhead, undecided } from '../../bookings/forecast.ts';
+import { closingOf, questionOf } from '../../bookings/sign-up.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { byTime } from '../../ui/time-span.ts';
 import { formerTitle, recordAgreed } from '../../workspace/model/agreed.ts';
 import { limitOf } from '../../workspace/model/allowance.ts';
+import { descriptionOf } from '../../workspace/model/description.ts';
 import type { Directory } from '../../workspace/model/people.ts';
 import { isPast, readSheet, waitersIn } from '../../workspace/model/sheet.ts';
 import { nodeHashOf, requestKeyOf, type GuestRequest } from '../answer.ts';
 import { guestLimits } from '../limits.ts';
 import type { Receipt, ReceivedRequest, RequestState, Slot } from '../view.ts';
-import { hashOf } from '../keys.ts';
 import type { SignedAnswer } from '../sealed-answer.ts';
+import { wishNameOf } from './guest-requests.ts';
 import { formerTitleIn, itemIdsOf, itemOf, type ViewLookup } from './items.ts';
 import { copyName, plainName, profileOf, readGuest, type Guest } from './records.ts';
 import type { PastSlots, Shown, Unfit } from './views.ts';
-
-/** Every writer derives the same name, and the group decides a name once (GUEST5). */
-const wishNameOf = ({ id }: Pick<Guest, 'id'>, request: GuestRequest): string =>
-  `${id}.${hashOf(requestKeyOf(request), 16)}`;
 
 const limitPerGuest = (document: Document): number =>
   Math.min(limitOf(document) || Infinity, guestLimits.requestsPerGuest);
@@ -223,7 +221,14 @@ export function showSheet(
   });
   return {
     members: { revision: 0, requests: members },
-    content: { kind: 'sheet', limit: limitPerGuest(document), items },
+    content: {
+      kind: 'sheet',
+      limit: limitPerGuest(document),
+      items,
+      description: descriptionOf(document) || undefined,
+      question: questionOf(document) || undefined,
+      isClosed: closingOf(document) && true,
+    },
     receiptOf: (guest, title) => ({
       titleWas: guest.requests
         .map(one => formerTitle(document, undefined, wishNameOf(guest, one), title))

@@ -7,7 +7,7 @@ import { words } from './words.ts';
 
 /** Undefined for an item without a time. A slot keeps its UID when it moves, so a calendar can replace it. */
 export function calendarButton(
-  { subject, title }: View,
+  { subject, title, content }: View,
   { id, label, when }: Item,
 ): TemplateResult | undefined {
   if (when === undefined) return undefined;
@@ -17,6 +17,7 @@ export function calendarButton(
       [title, label].filter(Boolean).join(': '),
       when,
       Date.now(),
+      'items' in content ? content.description : '',
     );
     saveFile(`${title || words.untitled}.ics`, new Blob([text], { type: 'text/calendar' }));
   };

@@ -1,4 +1,5 @@
 /** Times in the guest's language and zone. */
+import type { TimeSpan } from '../../ui/time-span.ts';
 import type { Item } from '../view.ts';
 import { language, words } from './words.ts';
 
@@ -6,13 +7,15 @@ const day = { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' 
 const ownZone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
 const formats = new Map<string, Intl.DateTimeFormat>();
 
-function formatOf({ zone, isAllDay }: NonNullable<Item['when']>): Intl.DateTimeFormat {
-  const timed = {
-    ...day,
+type Parts = 'whole' | 'day' | 'hours';
+
+function newFormat({ zone, isAllDay }: TimeSpan, parts: Parts): Intl.DateTimeFormat {
+  const hours = {
     hour: 'numeric',
     minute: '2-digit',
     ...(zone !== ownZone && { timeZoneName: 'short' as const }),
   } as const;
+  const timed = { whole: { ...day, ...hours }, day, hours }[parts];
   try {
     // Whole days are the same dates everywhere.
     return new Intl.DateTimeFormat(language, isAllDay ? { ...day, timeZone: zone } : timed);
@@ -21,15 +24,26 @@ function formatOf({ zone, isAllDay }: NonNullable<Item['when']>): Intl.DateTimeF
     return new Intl.DateTimeFormat(language, timed);
   }
 }
+function formatOf(when: TimeSpan, parts: Parts): Intl.DateTimeFormat {
+  const key = [when.zone, when.isAllDay, parts].join();
+  const format = formats.get(key) ?? newFormat(when, parts);
+  formats.set(key, format);
+  return format;
+}
+const rangeOf = (when: TimeSpan, parts: Parts): string =>
+  formatOf(when, parts).formatRange(when.startMs, when.endMs - Number(when.isAllDay));
 
 export function titleOf({ label, when }: Item): string {
-  if (when === undefined) return label || words.untitled;
-  const key = [when.zone, when.isAllDay].join();
-  const format = formats.get(key) ?? formatOf(when);
-  formats.set(key, format);
-  return [label, format.formatRange(when.startMs, when.endMs - Number(when.isAllDay))]
-    .filter(Boolean)
-    .join(', ');
+  return when ? [label, rangeOf(when, 'whole')].filter(Boolean).join(', ') : label || words.untitled;
+}
+
+/** The day on which it starts. */
+export const dayOf = ({ when }: Item): string => (when ? formatOf(when, 'day').format(when.startMs) : '');
+
+/** What there is to add to `dayOf`. */
+export function hoursOf(item: Item): string {
+  const hours = item.when ? rangeOf(item.when, 'hours') : '';
+  return hours === dayOf(item) ? words.allDay : hours;
 }
 
 export function ageOf(atMs: number): string {

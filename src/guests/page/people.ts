@@ -1,12 +1,13 @@
 /** For a browser that answers for several people (GUEST14). */
-import { html, render, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 import { isSameName } from '../answer.ts';
 import type { GuestClient } from '../client.ts';
 import type { GuestPerson } from '../person.ts';
+import { choices, showDialog } from './dialog.ts';
 import { words } from './words.ts';
 
 /** A browser forgets names when a link ends. */
-const nameOf = ({ people }: GuestClient, person: GuestPerson): string =>
+export const nameOf = ({ people }: GuestClient, person: GuestPerson): string =>
   person.answer.name || words.person(people.indexOf(person) + 1);
 
 export function peopleOf(
@@ -23,28 +24,30 @@ export function peopleOf(
 }
 
 /** Resolves with the person whom a changed name means; undefined if the guest goes back. */
-export function askWhoIsMeant(client: GuestClient, name: string): Promise<GuestPerson | undefined> {
+export async function askWhoIsMeant(client: GuestClient, name: string): Promise<GuestPerson | undefined> {
   const former = nameOf(client, client.person);
   const namesake = client.people.find(({ answer }) => isSameName(answer.name, name));
-  const dialog = document.body.appendChild(document.createElement('dialog'));
-  let meant: GuestPerson | undefined;
-  const choice = (label: string, person: GuestPerson | undefined): TemplateResult =>
-    html`<button @click=${() => (meant = person)}>${label}</button>`;
-  dialog.setAttribute('aria-label', words.who.title);
-  render(
-    html`<form method="dialog">
-      <h2>${words.who.title}</h2>
-      ${namesake && choice(words.who.known(name), namesake)}
-      ${choice(words.who.another(former), client.newPerson())}
-      ${choice(words.who.correction(former, name), client.person)} ${choice(words.who.back, undefined)}
-    </form>`,
-    dialog,
+  const { choice } = await showDialog(
+    words.who.title,
+    html`${namesake && html`<button value="known">${words.who.known(name)}</button>`}
+      <button value="another">${words.who.another(former)}</button>
+      <button value="correction">${words.who.correction(former, name)}</button>
+      <button value="">${words.who.back}</button>`,
   );
-  dialog.showModal();
-  return new Promise(resolve => {
-    dialog.addEventListener('close', () => {
-      dialog.remove();
-      resolve(meant);
-    });
-  });
+  return { known: namesake, another: client.newPerson(), correction: client.person }[choice];
+}
+
+export async function askName(): Promise<string | undefined> {
+  const { choice, fields } = await showDialog(
+    words.nameNeeded,
+    html`<input
+        name="name"
+        type="text"
+        dir="auto"
+        required
+        pattern=".*\\S.*"
+        aria-label=${words.name}
+      />${choices(words.who.back, words.send)}`,
+  );
+  return choice === 'yes' ? (fields.get('name') as string) : undefined;
 }

@@ -36,7 +36,12 @@ export function pollOf(
 ): TemplateResult {
   const option = (id: string, reply: GuestReply, label: string): TemplateResult => {
     const toggle = (): void => {
-      const others = choice === 'one' ? [] : Object.entries(replies).filter(([other]) => other !== id);
+      const others =
+        choice === 'one'
+          ? []
+          : Object.entries(replies).filter(
+              ([other, given]) => other !== id && (choice === 'dates' || given === 'y'),
+            );
       changed?.({
         ...Object.fromEntries(others),
         ...((choice !== 'several' || replies[id] !== reply) && { [id]: reply }),
@@ -60,6 +65,9 @@ export function pollOf(
       ${count}${names.map(name => html` · <bdi>${name}</bdi>`)}
     </p>`;
   };
+  const isNone = items.length > 0 && items.every(({ id }) => replies[id] === 'n');
+  const toggleNone = (): void =>
+    changed?.(isNone ? {} : Object.fromEntries(items.map(({ id }) => [id, 'n'])));
   return html`<ul class="items">
     ${items.map(
       (item, at) =>
@@ -79,5 +87,11 @@ export function pollOf(
           ${total(at, 'y', item.yes)} ${item.maybe > 0 ? total(at, 'm', item.maybe) : nothing}
         </li>`,
     )}
+    <li>
+      <label class="option">
+        <input type="checkbox" .checked=${live(isNone)} ?disabled=${!changed} @change=${toggleNone} />
+        ${words.none}
+      </label>
+    </li>
   </ul>`;
 }

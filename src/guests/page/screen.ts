@@ -1,19 +1,24 @@
 /** What every guest page has: the title, the view's age, the guest's name, and how far their answer has come. */
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { cleanGuestName, type GuestAnswer } from '../answer.ts';
+import { cleanGuestName } from '../answer.ts';
 import type { GuestClient } from '../client.ts';
+import type { Draft } from '../draft.ts';
 import { guestLimits } from '../limits.ts';
-import type { PollContent, SheetContent, View } from '../view.ts';
-import { ageOf } from './dates.ts';
+import type { PollContent, SheetContent, Slot, View } from '../view.ts';
+import { askBeforeBooking, askBeforeCancelling } from './booking-questions.ts';
+import { ageOf, titleOf } from './dates.ts';
+import { ownBookings, requestState } from './own-bookings.ts';
 import { descriptionOf, pageOf } from './page.ts';
+import { PersonalLinks } from './personal-links.ts';
 import { pollNewsOf, pollOf } from './poll.ts';
 import { sheetOf } from './sheet.ts';
+import { isFor } from './slots.ts';
 import { stateLine } from './state-line.ts';
 import { words } from './words.ts';
-import type { GuestPerson } from '../person.ts';
+import type { GuestPerson, ShownRequest } from '../person.ts';
 import { hrefInApp } from './member.ts';
-import { askWhoIsMeant, peopleOf } from './people.ts';
+import { askName, askWhoIsMeant, nameOf, peopleOf } from './people.ts';
 
 export function showMessage(root: HTMLElement, message: string): void {
   document.title = 'Peerloom';
@@ -29,9 +34,11 @@ export class GuestScreen {
   readonly #client: GuestClient;
   readonly #answered: () => void;
   /** What is typed or ticked, and not sent yet. */
-  #draft: { name?: string; replies?: GuestAnswer['replies'] } = {};
-  #sending: 'idle' | 'busy' | 'refused' = 'idle';
-  #isCopied = false;
+  #draft: Draft | undefined;
+  #sending: 'idle' | 'busy' | 'refused' | 'empty' = 'idle';
+  readonly #links: PersonalLinks;
+  /** The slot that was last requested while the own bookings were out of sight. */
+  #justAsked: Slot | undefined;
   /** `href`: of the document in the app, if this browser is a member's. */
   #member: { readonly href: string | undefined; answersForOthers: boolean } | undefined;
 
@@ -39,6 +46,7 @@ export class GuestScreen {
     this.#root = root;
     this.#client = client;
     this.#answered = answered;
+    this.#links = new PersonalLinks(client, () => this.render());
   }
 
   render(): void {
@@ -51,6 +59,8 @@ export class GuestScreen {
     const title = view.title || words.untitled;
     const isFull = failure?.endsWith('-full') === true;
     document.title = title;
+    this.#draft ??= this.#client.restoreDraft();
+    const formTop = this.#formTop;
     render(
       html`${content.kind === 'page' ? nothing : html`<h1 dir="auto">${title}</h1>`}
         <p class="quiet">
@@ -64,28 +74,50 @@ export class GuestScreen {
         <footer class="quiet">${words.footer}</footer>`,
       this.#root,
     );
+    // The own bookings grow above the form. Not every browser keeps the times under the finger.
+    if (formTop < 0) scrollBy(0, this.#formTop - formTop);
+  }
+  get #formTop(): number {
+    return this.#root.querySelector('form')?.getBoundingClientRect().top ?? 0;
   }
 
   get #name(): string {
-    return this.#draft.name ?? this.#client.answer.name;
+    return this.#draft?.name ?? this.#client.answer.name;
   }
 
-  /** Under the name in the field. */
-  async #submit(act: (name: string) => Promise<boolean>): Promise<void> {
+  /** Shows the person whom the name in the field means. Undefined if it is missing, or the guest goes back. */
+  async #confirmName(): Promise<string | undefined> {
     const client = this.#client;
     const name = this.#name;
     const field = this.#root.querySelector<HTMLInputElement>('#name');
-    field?.setCustomValidity(cleanGuestName(this.#name) === '' ? words.nameNeeded : '');
-    if (this.#sending === 'busy' || field?.reportValidity() === false) return;
+    field?.setCustomValidity(cleanGuestName(name) === '' ? words.nameNeeded : '');
+    if (this.#sending === 'busy' || field?.reportValidity() === false) return undefined;
     const meant = client.isOtherName(name) ? await askWhoIsMeant(client, name) : client.person;
-    if (meant === undefined) return;
-    client.person = meant;
-    await this.#send(() => act(name));
+    client.person = meant ?? client.person;
+    return meant && name;
   }
-  /** What is taken back is the shown person's, whatever is in the field. */
-  #takeBack(act: (name: string) => Promise<boolean>): void {
-    const { name } = this.#client.answer;
-    void (name === '' ? this.#submit(act) : this.#send(() => act(name)));
+  /** Without `replies` it changes only the name. */
+  async #submit(replies: Draft['replies']): Promise<void> {
+    const client = this.#client;
+    const name = await this.#confirmName();
+    if (name !== undefined) await this.#send(() => client.reply(name, replies ?? client.answer.replies));
+  }
+  async #book(content: SheetContent, slot: Slot, place: number): Promise<void> {
+    const name = await this.#confirmName();
+    if (name === undefined) return;
+    const reply = await askBeforeBooking(this.#client, content, name, slot);
+    if (reply === undefined) return;
+    this.#justAsked = this.#formTop < 0 ? slot : undefined;
+    await this.#send(() => this.#client.book(name, slot.id, place, reply));
+  }
+  async #cancel(person: GuestPerson, request: ShownRequest, title: string): Promise<void> {
+    if (await askBeforeCancelling(nameOf(this.#client, person), title))
+      await this.#takeBack(person, name => this.#client.cancel(name, request, person));
+  }
+  /** Under that person's own name, whatever is in the field. A browser forgets names when a link ends. */
+  async #takeBack(person: GuestPerson, act: (name: string) => Promise<boolean>): Promise<void> {
+    const name = person.answer.name || (await askName());
+    if (name !== undefined) await this.#send(() => act(name));
   }
   async #send(act: () => Promise<boolean>): Promise<void> {
     if (this.#sending === 'busy') return;
@@ -94,19 +126,25 @@ export class GuestScreen {
     this.render();
     const isTaken = await act();
     this.#sending = isTaken ? 'idle' : 'refused';
-    if (isTaken && this.#draft === draft) this.#draft = {};
+    // What was ticked meanwhile is now a change of the new answer.
+    if (isTaken) this.#setDraft(this.#draft === draft ? {} : { ...this.#draft });
     this.render();
     this.#answered();
   }
-  #edit(change: { name?: string; replies?: GuestAnswer['replies'] }): void {
-    this.#draft = { ...this.#draft, ...change };
+  #edit(change: Draft): void {
+    this.#setDraft({ ...this.#draft, ...change });
+    if (this.#sending === 'empty') this.#sending = 'idle';
     this.render();
+  }
+  #setDraft(draft: Draft): void {
+    this.#draft = draft;
+    this.#client.storeDraft(draft);
   }
 
   #choose(person: GuestPerson): void {
     this.#client.person = person;
-    this.#draft = {};
-    this.#isCopied = false;
+    this.#setDraft({});
+    this.#justAsked = undefined;
     this.render();
     if (person.delivery === 'none') this.#root.querySelector<HTMLElement>('#name')?.focus();
   }
@@ -121,23 +159,29 @@ export class GuestScreen {
       this.#choose(person);
     };
     return html`${titleWas && html`<p class="problem">${words.changed(titleWas, view.title)}</p>`}
-    ${content.kind === 'poll' ? [pollNewsOf(view, content, person.receipt), content.description && descriptionOf(content.description)] : nothing}
-    ${member.href && html`<p class="card">${words.member} <a href=${member.href}>${words.openInApp}</a></p>`}
-    ${member.href && !member.answersForOthers ? html`<button type="button" @click=${forOthers}>${words.someoneElse}</button>` : this.#form(view, content)}`;
+      <div aria-live="polite">
+        ${content.kind === 'poll' ? pollNewsOf(view, content, person.receipt) : ownBookings(this.#client, view, content, this.#links, (...request) => void this.#cancel(...request))}
+      </div>
+      ${content.description && descriptionOf(content.description)}
+      ${member.href && html`<p class="card">${words.member} <a href=${member.href}>${words.openInApp}</a></p>`}
+      ${member.href && !member.answersForOthers ? html`<button type="button" @click=${forOthers}>${words.someoneElse}</button>` : this.#form(view, content)}`;
   }
 
   #form({ showsNames, isFull }: View, content: PollContent | SheetContent): TemplateResult {
     const client = this.#client;
     const { receipt } = client.person;
-    const isClosed = content.kind === 'poll' && content.isClosed;
+    const isClosed = content.isClosed === true;
     const isLeftOut = isFull && (receipt === undefined || receipt.isRemoved === true);
     const mayAnswer = !isClosed && !isLeftOut;
-    const replies = this.#draft.replies ?? client.answer.replies;
+    const replies = this.#draft?.replies ?? client.answer.replies;
     const isRenamed = client.delivery !== 'none' && this.#name !== client.answer.name;
     const maySubmit = mayAnswer && (content.kind === 'poll' || isRenamed);
     const submit = (event: Event): void => {
       event.preventDefault();
-      if (maySubmit) void this.#submit(name => client.reply(name, replies));
+      if (content.kind === 'poll' && !content.items.some(({ id }) => id in replies)) {
+        this.#sending = 'empty';
+        this.render();
+      } else if (maySubmit) void this.#submit(content.kind === 'poll' ? replies : undefined);
     };
     const typed = ({ currentTarget }: Event): void => {
       const field = currentTarget as HTMLInputElement;
@@ -161,7 +205,11 @@ export class GuestScreen {
                   @input=${typed}
                 />
                 <p id="seen" class="quiet">${showsNames ? words.namesShown : words.namesHidden}</p>`
-            : html`<p><strong>${isClosed ? words.closed : words.full}</strong></p>`
+            : html`<p>
+                <strong
+                  >${isClosed ? (content.kind === 'poll' ? words.closed : words.signUpClosed) : words.full}</strong
+                >
+              </p>`
         }
         ${
           content.kind === 'poll'
@@ -171,61 +219,56 @@ export class GuestScreen {
                 client.delivery === 'received',
                 mayAnswer ? next => this.#edit({ replies: next }) : undefined,
               )
-            : sheetOf(content, client, {
-                book: mayAnswer
-                  ? (item, place) => void this.#submit(name => client.book(name, item, place))
-                  : undefined,
-                cancel: request => this.#takeBack(name => client.cancel(name, request)),
-              })
+            : sheetOf(
+                content,
+                client,
+                mayAnswer ? (slot, place) => void this.#book(content, slot, place) : undefined,
+              )
         }
-        <div class="actions">
-          ${maySubmit ? html`<button class="primary">${words.send}</button>` : nothing}
-          ${
-            mayAnswer && Object.keys(client.answer.replies).length > 0
-              ? html`<button type="button" @click=${() => this.#takeBack(name => client.reply(name, {}))}>
-                  ${words.withdraw}
-                </button>`
-              : nothing
-          }
+        <div class="bar">
+          <div role="status">${this.#delivery(content, mayAnswer)}</div>
+          <div class="actions">
+            ${maySubmit ? html`<button class="primary">${words.send}</button>` : nothing}
+            ${
+              mayAnswer && content.kind === 'poll' && Object.keys(client.answer.replies).length > 0
+                ? html`<button
+                    type="button"
+                    @click=${() => this.#takeBack(client.person, name => client.reply(name, {}))}
+                  >
+                    ${words.withdraw}
+                  </button>`
+                : nothing
+            }
+          </div>
         </div>
-        <div role="status">${this.#delivery(content, mayAnswer)}</div>
       </form>
-      ${client.delivery === 'none' ? nothing : this.#personalLink()}`;
+      ${client.delivery === 'none' || content.kind === 'sheet' ? nothing : this.#links.section(client.person)}`;
   }
 
   #delivery({ kind }: PollContent | SheetContent, mayAnswer: boolean): unknown {
     const { delivery, person, view } = this.#client;
     // Until a member has seen it, it may be part of a closed poll's last intake.
     const isSeen = view?.read.some(mark => person.sent?.part.startsWith(mark)) === true;
-    if (this.#sending === 'refused') return html`<p class="problem">${words.tooMany}</p>`;
+    if (this.#sending === 'refused')
+      return html`<p class="problem">${this.#client.isSignUpClosed ? words.signUpClosed : words.tooMany}</p>`;
+    if (this.#sending === 'empty') return html`<p class="problem">${words.choiceNeeded}</p>`;
+    if (mayAnswer && this.#draft?.replies !== undefined) return stateLine('changed');
     if (delivery === 'none') return nothing;
-    if (!mayAnswer && ((delivery === 'sent' && isSeen) || delivery === 'unsent'))
+    if (
+      !mayAnswer &&
+      !this.#client.isSignUpClosed &&
+      ((delivery === 'sent' && isSeen) || delivery === 'unsent')
+    )
       return stateLine('uncounted');
-    // In a sheet each request has a line of its own.
-    if (kind === 'sheet')
-      return delivery === 'removed' || delivery === 'unsent' ? stateLine(delivery) : nothing;
-    if (mayAnswer && this.#draft.replies !== undefined) return stateLine('changed');
-    return stateLine(delivery === 'received' ? 'counted' : delivery);
-  }
-
-  #personalLink(): TemplateResult {
-    const { href } = new URL(`#${this.#client.personalFragment}`, location.href);
-    const copy = async (): Promise<void> => {
-      // If the browser refuses, the link is selected for copying by hand.
-      this.#root.querySelector<HTMLInputElement>('#personal')?.select();
-      this.#isCopied = await navigator.clipboard.writeText(href).then(
-        () => true,
-        () => false,
-      );
-      this.render();
-    };
-    return html`<section>
-      <label for="personal">${words.personal}</label>
-      <p class="quiet">${words.personalHelp}</p>
-      <div class="row">
-        <input id="personal" type="text" readonly .value=${href} />
-        <button type="button" @click=${copy}>${this.#isCopied ? words.copied : words.copy}</button>
-      </div>
-    </section>`;
+    if (kind === 'poll') return stateLine(delivery === 'received' ? 'counted' : delivery);
+    if (delivery === 'removed' || delivery === 'unsent') return stateLine(delivery);
+    const slot = this.#justAsked;
+    const request = slot && person.requests.findLast(one => isFor(one, slot));
+    return (
+      view &&
+      request &&
+      html`<p class="quiet"><bdi>${person.answer.name}</bdi>: ${titleOf(slot)}</p>
+        ${requestState(view, person, request)}`
+    );
   }
 }

@@ -1,107 +1,167 @@
+/** The slots of a sheet. Times are compact buttons, grouped by name or day. Text and numbered seats get a row each. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import { nodeHashOf } from '../answer.ts';
 import type { GuestClient } from '../client.ts';
-import { stands, type ShownRequest } from '../person.ts';
-import { calendarButton } from './calendar-button.ts';
+import { stands } from '../person.ts';
 import type { SheetContent, Slot } from '../view.ts';
-import { titleOf } from './dates.ts';
-import { stateLine } from './state-line.ts';
-import { words } from './words.ts';
+import { dayOf, hoursOf, titleOf } from './dates.ts';
+import { isComing, isFor } from './slots.ts';
+import { language, words } from './words.ts';
 
-interface Actions {
-  readonly book: ((item: string, place: number) => void) | undefined;
-  readonly cancel: (request: ShownRequest) => void;
+type Book = (slot: Slot, place: number) => void;
+
+/** A slot as it is offered to one person. */
+interface Offer {
+  readonly slot: Slot;
+  readonly isOwn: boolean;
+  /** Empty for a single place that nobody has asked for. */
+  readonly status: string;
+  readonly isContested: boolean;
+  /** Of other people's undecided requests; 0 means any. */
+  readonly askedPlaces: readonly number[];
+  readonly ownPlaces: readonly number[];
+  readonly book: ((event: MouseEvent) => void) | undefined;
 }
 
-const isFor = ({ shownAs, item }: ShownRequest, { id }: Slot): boolean =>
-  nodeHashOf(shownAs ?? item) === nodeHashOf(id);
+function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): [string, Item[]][] {
+  const groups = new Map<string, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (groups.get(key)?.push(item) === undefined) groups.set(key, [item]);
+  }
+  return [...groups];
+}
 
+const labelOf = ({ isOwn }: Offer): string => (isOwn ? words.bookMore : words.book);
+const namesOf = ({ names }: Slot): TemplateResult[] => names.map(name => html` · <bdi>${name}</bdi>`);
+
+function timeButton(offer: Offer, showsLabel: boolean): TemplateResult {
+  const { slot, isOwn, status, isContested, book } = offer;
+  const look = `time ${isOwn ? 'mine' : isContested ? 'contested' : ''}`;
+  const content = html`${showsLabel && slot.label ? html`<bdi>${slot.label}</bdi>` : nothing}
+    <span>${hoursOf(slot)}</span> <small id="s${slot.id}">${status}${namesOf(slot)}</small>`;
+  return book
+    ? html`<button
+        type="button"
+        class=${look}
+        aria-label="${labelOf(offer)}: ${titleOf(slot)}"
+        aria-describedby="s${slot.id}"
+        @click=${book}
+      >
+        ${content}
+      </button>`
+    : html`<div class=${look}>${content}</div>`;
+}
+
+function timesOf(offers: readonly Offer[]): TemplateResult[] {
+  const byName = groupBy(offers, ({ slot }) => slot.label).sort(([a], [b]) =>
+    a.localeCompare(b, language, { numeric: true }),
+  );
+  const byDay = (some: readonly Offer[]) => groupBy(some, ({ slot }) => dayOf(slot));
+  const grid = (some: readonly Offer[], showsLabels: boolean): TemplateResult =>
+    html`<div class="times">
+      ${repeat(
+        some,
+        ({ slot }) => slot.id,
+        offer => timeButton(offer, showsLabels),
+      )}
+    </div>`;
+  const named = byName.map(([name, some]) => ({ name, days: byDay(some) }));
+  // By name if a name has several times a day, as a teacher does.
+  const isByName =
+    named.every(({ name }) => name !== '') && 2 * named.flatMap(({ days }) => days).length <= offers.length;
+  return isByName
+    ? named.map(
+        ({ name, days }) =>
+          html`<section class="group">
+            <h2 dir="auto">${name}</h2>
+            ${days.map(
+              ([day, some]) =>
+                html`<h3 class="quiet">${day}</h3>
+                  ${grid(some, false)}`,
+            )}
+          </section>`,
+      )
+    : byDay(offers).map(
+        ([day, some]) =>
+          html`<section class="group">
+            <h2>${day}</h2>
+            ${grid(some, true)}
+          </section>`,
+      );
+}
+
+function rowOf(offer: Offer): TemplateResult {
+  const { slot, isOwn, status, isContested, askedPlaces, ownPlaces, book } = offer;
+  const { places, takenSeats, free } = slot;
+  const title = titleOf(slot);
+  const seats =
+    takenSeats &&
+    Array.from({ length: places }, (_, at) => at + 1).filter(
+      seat => !takenSeats.includes(seat) && !ownPlaces.includes(seat),
+    );
+  const option = (seat: number): TemplateResult =>
+    html`<option value=${seat}>
+      ${words.seat} ${seat}${askedPlaces.includes(seat) ? ` (${words.asked})` : ''}
+    </option>`;
+  return html`<li class="row">
+    <div>
+      <h2 dir="auto">${title}</h2>
+      <p class="quiet">${status}${namesOf(slot)}</p>
+      ${askedPlaces.length > 0 && free > 0 ? html`<p class="waiting"><strong>${words.queued(askedPlaces.length)}</strong></p>` : nothing}
+    </div>
+    ${
+      book &&
+      seats &&
+      html`<select aria-label="${words.seat}: ${title}">
+        ${repeat(seats, String, option)}
+      </select>`
+    }
+    ${book && html`<button type="button" class=${isOwn || isContested ? '' : 'primary'} aria-label="${labelOf(offer)}: ${title}" @click=${book}>${labelOf(offer)}</button>`}
+  </li>`;
+}
+
+/** Without `book` nothing can be requested. */
 export function sheetOf(
   { items, limit }: SheetContent,
   client: GuestClient,
-  { book, cancel }: Actions,
+  book: Book | undefined,
 ): TemplateResult {
-  const { requests, view } = client;
-  const isComing = ({ when }: Slot): boolean => (when?.endMs ?? Infinity) > Date.now();
-  const undecidedFor = (slot: Slot): ShownRequest[] =>
-    requests.filter(one => isFor(one, slot) && stands(one) && one.state !== 'confirmed');
-  const slots = items.filter(slot => isComing(slot) || undecidedFor(slot).length > 0);
-  const isAtLimit =
-    requests.filter(one => stands(one) && slots.some(slot => isComing(slot) && isFor(one, slot))).length >=
-    limit;
-  const cancelButton = (request: ShownRequest, title: string): unknown =>
-    stands(request)
-      ? html`<button type="button" aria-label="${words.cancel}: ${title}" @click=${() => cancel(request)}>
-          ${words.cancel}
-        </button>`
-      : nothing;
-
-  const line = (slot: Slot): TemplateResult => {
-    const { id, free, places, takenSeats, names } = slot;
-    const title = titleOf(slot);
-    const own = requests.filter(one => isFor(one, slot));
-    const undecided = undecidedFor(slot);
-    const waiting = client.waitingFor(id);
-    const askedFor = (seat: number): string =>
-      waiting.some(({ place }) => place === seat) ? ` (${words.asked})` : '';
-    const pending = waiting.length + undecided.filter(({ state }) => state !== 'conflict').length;
-    const mayBook = book !== undefined && isComing(slot) && !isAtLimit && free > undecided.length;
-    const seats =
-      takenSeats &&
-      Array.from({ length: places }, (_, at) => at + 1).filter(
-        seat => !takenSeats.includes(seat) && !undecided.some(({ place }) => place === seat),
-      );
+  const slots = items.filter(isComing);
+  const standing = client.requests.filter(stands);
+  const isAtLimit = standing.filter(one => slots.some(slot => isFor(one, slot))).length >= limit;
+  const offers = slots.map((slot): Offer => {
+    const { free, places } = slot;
+    const own = standing.filter(one => isFor(one, slot));
+    const undecided = own.filter(({ state }) => state !== 'confirmed' && state !== 'conflict');
+    const askedPlaces = client.waitingFor(slot.id).map(({ place }) => place);
+    const left = Math.max(0, free - askedPlaces.length - undecided.length);
     const ask = ({ currentTarget, detail }: MouseEvent): void => {
       // A double tap is one request.
       if (detail < 2)
-        book?.(id, Number((currentTarget as Element).closest('li')?.querySelector('select')?.value ?? 0));
+        book?.(slot, Number((currentTarget as Element).closest('li')?.querySelector('select')?.value ?? 0));
     };
-    const label = own.some(stands) ? words.bookMore : words.book;
-    return html`<li>
-      <div class="row">
-        <div>
-          <h2 dir="auto">${title}</h2>
-          <p class="quiet">
-            ${words.free(Math.max(0, free - pending), places)}${names.map(name => html` · <bdi>${name}</bdi>`)}
-          </p>
-          ${waiting.length > 0 && free > 0 ? html`<p class="waiting"><strong>${words.queued(waiting.length)}</strong></p>` : nothing}
-        </div>
-        ${
-          mayBook && seats
-            ? html`<select aria-label="${words.seat}: ${title}">
-                ${repeat(seats, String, seat => html`<option value=${seat}>${words.seat} ${seat}${askedFor(seat)}</option>`)}
-              </select>`
-            : nothing
-        }
-        ${mayBook ? html`<button type="button" class=${own.some(stands) || pending >= free ? '' : 'primary'} aria-label="${label}: ${title}" @click=${ask}>${label}</button>` : nothing}
-      </div>
-      <div aria-live="polite">
-        ${own.map(
-          request =>
-            html`<div class="row">
-                ${stateLine(request.state, request.place > 0 ? `${words.seat} ${String(request.place)}: ` : '')}
-                ${cancelButton(request, title)}
-              </div>
-              ${id.endsWith(request.item.slice(nodeHashOf(id).length)) ? nothing : html`<p class="problem">${words.moved}</p>`}
-              ${request.was && html`<p class="problem">${words.changed(request.was, title)}</p>`}`,
-        )}
-        ${view && own.some(({ state }) => state === 'confirmed') ? calendarButton(view, slot) : nothing}
-      </div>
-    </li>`;
-  };
-  return html`${isAtLimit ? html`<p>${words.limit(limit)}</p>` : nothing}
-    ${slots.length === 0 ? html`<p>${words.nothing}</p>` : nothing}
-    <ul class="items">
-      ${requests
-        .filter(one => one.state !== 'cancelling' && !items.some(slot => isFor(one, slot)))
-        .map(
-          one =>
-            html`<li class="row">
-              <p class="problem">${one.was ? words.deleted(one.was) : words.gone}</p>
-              ${cancelButton(one, one.was ?? words.gone)}
-            </li>`,
-        )}
-      ${repeat(slots, ({ id }) => id, line)}
-    </ul>`;
+    const single = free === 0 ? words.booked : left === 0 ? words.asked : '';
+    return {
+      slot,
+      isOwn: own.length > 0,
+      status: places > 1 ? words.free(left, places) : single,
+      isContested: left === 0,
+      askedPlaces,
+      ownPlaces: undecided.map(({ place }) => place),
+      book: book && !isAtLimit && free > undecided.length ? ask : undefined,
+    };
+  });
+  const isRow = ({ slot }: Offer): boolean => slot.when === undefined || slot.takenSeats !== undefined;
+  const rows = offers.filter(isRow);
+  return html`${isAtLimit && book ? html`<p>${words.limit(limit)}</p>` : nothing}
+  ${slots.length === 0 ? html`<p>${words.nothing}</p>` : nothing}
+  ${
+    rows.length === 0
+      ? nothing
+      : html`<ul class="items">
+          ${repeat(rows, ({ slot }) => slot.id, rowOf)}
+        </ul>`
+  }
+  ${timesOf(offers.filter(offer => !isRow(offer)))}`;
 }

@@ -8,10 +8,10 @@ const waiting: readonly State[] = ['changed', 'sent', 'received', 'cancelling'];
 const signs = { safe: '✓', waiting: '○', broken: '✕' };
 
 /** A state as a sign, a word and a hue, and what it waits for. */
-export function stateLine(state: State, prefix = ''): TemplateResult {
+export function stateLine(state: State, prefix = '', forecast?: string): TemplateResult {
   const tone = safe.includes(state) ? 'safe' : waiting.includes(state) ? 'waiting' : 'broken';
   const [word, meaning] = words.states[state];
   return html`<p class="state ${tone}">
-    <strong><span aria-hidden="true">${signs[tone]}</span> ${prefix}${word}</strong> ${meaning}
+    <strong><span aria-hidden="true">${signs[tone]}</span> ${prefix}${word}</strong> ${forecast ?? meaning}
   </p>`;
 }

@@ -1,5 +1,5 @@
 /** For an erasure: ends guest links, and deletes what guests have taken back (GUEST12). */
-import { isGuestId, type DeviceId, type DocumentId } from '../../base/ids.ts';
+import { isGuestId, isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import { deleteSecrets, guestLinksMap, readGuestLinks } from '../../guests/members/links.ts';
 import { deleteSuperseded, profileOf, readGuest } from '../../guests/members/records.ts';
 import type { Editor } from './tidy.ts';
@@ -7,7 +7,14 @@ import type { Editor } from './tidy.ts';
 export function tidyGuests(editor: Editor, catalogueId: DocumentId): void {
   const links = readGuestLinks(editor.documents.document(catalogueId));
   for (const { id } of links) tidyGuestEntry(editor, catalogueId, guestLinksMap, id);
-  for (const id of new Set(links.map(({ documentId }) => documentId)))
+  const entries = editor.documents.document(catalogueId).map('documents');
+  // Members can enter guests in a document that has never had a link.
+  const answerable = entries
+    .keys()
+    .filter(
+      id => isId(id) && ['poll', 'bookings'].includes(entries.map(id).get('kind') as string),
+    ) as DocumentId[];
+  for (const id of new Set([...links.map(({ documentId }) => documentId), ...answerable]))
     for (const map of ['guests', 'names', 'wishes'])
       for (const key of editor.documents.document(id).map(map).keys()) tidyGuestEntry(editor, id, map, key);
 }

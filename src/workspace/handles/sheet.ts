@@ -14,6 +14,7 @@ import {
   type Bookable,
   type BookingSheet,
 } from '../../bookings/booking-sheet.ts';
+import { closingOf } from '../../bookings/sign-up.ts';
 import { WishIndex } from '../../bookings/wish-index.ts';
 import { datedTitle, groupDuplicates } from '../../ui/time-span.ts';
 import { keyOf } from '../../ui/values.ts';
@@ -173,6 +174,7 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
   #checkBookable(slot: Bookable): void {
     const { decisions, replica, wallMs } = this.context;
     if (isPast(slot, wallMs)) throw new WorkspaceError('past', `"${slot.title}" is over`);
+    if (closingOf(this.document)) throw new WorkspaceError('past', `sign-up for "${this.title}" is closed`);
     if (replica.group?.machine?.hasRoom((slot.pool ?? slot).resource) === false) throw full();
     if (limitOf(this.document) === 0) return;
     const viewer = { deviceId: replica.deviceId, directory: this.context.directory() };

@@ -9,6 +9,7 @@ import { utf8 } from '../../base/bytes.ts';
 import { isId, type DeviceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
+import { descriptionOf } from './description.ts';
 import { decodePerson, encodePerson, personIn, type Directory, type PersonRef } from './people.ts';
 import { setMember, together, type Edit, setValue } from './edits.ts';
 import { ballotOf, readBallots, type Answer, duplicateKeys, readPoll, type Poll } from './poll.ts';
@@ -19,7 +20,6 @@ import { textValue } from '../../ui/values.ts';
 export const replies = ['yes', 'maybe', 'no'] as const;
 export type Reply = (typeof replies)[number];
 export const replyNames = { yes: 'Yes', maybe: 'If need be', no: 'No' } as const;
-export const descriptionLengthMax = 2000;
 
 /** One person's column of the grid. */
 export interface Respondent extends PersonRef {
@@ -152,7 +152,7 @@ export interface PollResult extends Poll {
 export function readResult(document: Document, directory: Directory): Required<PollResult> {
   const [poll, people] = [readPoll(document, directory), readRespondents(document, directory)];
   const closedBy = readClosing(document, [], directory)?.by;
-  const description = textValue(document.root.get('description'), descriptionLengthMax);
+  const description = descriptionOf(document);
   if (closedBy === undefined) return { ...poll, description, people, closedBy, winner: undefined };
   const stored = textValue(document.root.get('winner'), 100);
   const chosen = duplicateKeys(document).get(stored) ?? stored;

@@ -376,7 +376,7 @@ export class WsBoard extends DocumentScreen {
         </div>
       </div>
       <div class="sheet below">
-        ${this.namePrompt(words.workAs, this.hasAdded)}
+        ${this.namePrompt(this.hasAdded, words.workAs)}
         ${archivedOf(this.#all, card => void this.#openCard(card))} ${this.deletedItems()}
       </div>
       <p id="keys" hidden>${words.keys}</p>

@@ -1,7 +1,8 @@
 /** A sheet, or this person's bookings in it, as a calendar file. */
 import type { BookingSheet } from '../../../bookings/booking-sheet.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import { descriptionOf } from '../../../workspace/model/description.ts';
+import type { Editing } from '../editing.ts';
 import { downloadCalendar } from '../dates/dates.ts';
 import type { Wishes } from './line.ts';
 import { words } from './words.ts';
@@ -9,12 +10,13 @@ import { words } from './words.ts';
 /** None if the sheet has no dates. */
 export function calendarItems(
   host: HTMLElement,
-  { group }: SpaceSession,
-  title: string,
+  editing: Editing,
   { bookables }: BookingSheet,
   wishes: Wishes,
 ): MenuItem[] {
-  const name = title || words.calendar.untitled;
+  const { group } = editing.session;
+  const about = descriptionOf(editing.values.document);
+  const name = editing.title().read() || words.calendar.untitled;
   const events = bookables.flatMap(bookable => {
     const { when, key } = bookable;
     if (when === undefined) return [];
@@ -23,8 +25,12 @@ export function calendarItems(
       ...when,
       uid: key,
       summary: when.label === '' ? name : `${name}: ${when.label}`,
-      description:
+      description: [
+        about,
         owners.length === 0 ? '' : words.bookedBy(owners.map(one => wishes.whoOf(one) ?? words.someone)),
+      ]
+        .filter(Boolean)
+        .join('\n\n'),
       isMine: owners.some(one => wishes.isMine(one)),
     };
   });

@@ -1,12 +1,14 @@
 import type { DocumentId } from '../../../base/ids.ts';
 import { setOfflineSignUp } from '../../../bookings/held-tickets.ts';
+import { viewerZone } from '../../../ui/time-span.ts';
+import { descriptionOf } from '../../../workspace/model/description.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
 import type { Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { words } from './words.ts';
 import { literal } from '../../../workspace/export/literal.ts';
 import { type Table, markdownTable } from '../../../workspace/export/tables.ts';
-import { addBookable, confirmedOf, shownState } from '../../../bookings/booking-sheet.ts';
+import { addBookable, confirmedOf, shownState, type Bookable } from '../../../bookings/booking-sheet.ts';
 import { slotEdits } from '../../../bookings/dated-slots.ts';
 import { spanAsJson } from '../dates/json.ts';
 import { askedWords, requestsOf, seatOf } from './requests.ts';
@@ -18,8 +20,8 @@ import {
   sheetTables,
 } from '../../../workspace/export/sheet-export.ts';
 import { slotFields, searchable, columnsOf } from '../../../workspace/model/fields.ts';
-import { shownTitle } from '../dates/local-dates.ts';
-import type { Upcoming } from '../kind.ts';
+import { localSpan, shownTitle } from '../dates/local-dates.ts';
+import type { PagesBy, Upcoming } from '../kind.ts';
 import { isOpen, isPast } from '../../../workspace/model/sheet.ts';
 import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
 
@@ -33,6 +35,10 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): v
   const { bookables } = sheetOf(session, from);
   const values = session.valuesOf(to);
   values.transact(setLimit(limitOf(session.valuesOf(from).document)));
+  for (const key of ['description', 'question']) {
+    const text = session.valuesOf(from).document.root.get(key);
+    if (text !== undefined) values.transact(({ root }) => void root.set(key, text));
+  }
   begin(values);
   const pooled = bookables.flatMap(({ pool, when }) => (pool && when) ?? []);
   for (const one of bookables)
@@ -101,7 +107,8 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
       ...(waiting.length > 0 && { waiting }),
     };
   });
-  return { bookings };
+  const description = descriptionOf(session.valuesOf(documentId).document);
+  return { bookings, ...(description && { description }) };
 }
 
 export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
@@ -115,18 +122,52 @@ export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
 }
 
 /** A grid, in which a free slot has an empty cell to write in. */
-export function asPaper(session: SpaceSession, documentId: DocumentId, title: string): string {
+export function asPaper(
+  session: SpaceSession,
+  documentId: DocumentId,
+  title: string,
+  pagesBy?: PagesBy,
+): string {
   const sheet = sheetOf(session, documentId);
   const factsOf = factsOn(session, documentId, sheet);
-  const { head, cells } = columnsOf(slotFields, sheet.bookables.map(factsOf), ['Booked by']);
-  const rows = sheet.bookables.map(slot => [shownTitle(slot), ...cells(factsOf(slot))]);
-  const limit = limitOf(session.valuesOf(documentId).document);
-  return [
-    `# ${literal(title)}`,
-    limit === 0 ? '' : words.limit.line(limit, limit),
-    '',
-    ...markdownTable({ head: ['What', ...head], rows }),
-  ].join('\n');
+  const { document } = session.valuesOf(documentId);
+  const limit = limitOf(document);
+  const pages = new Map<string, Bookable[]>();
+  for (const slot of sheet.bookables) {
+    const { heading } = onPage(slot, pagesBy);
+    if (pages.get(heading)?.push(slot) === undefined) pages.set(heading, [slot]);
+  }
+  if (pages.size === 0) pages.set('', []);
+  // Each level-1 heading starts a page (print.css).
+  const pageOf = ([heading, slots]: [string, Bookable[]]): string => {
+    const { head, cells } = columnsOf(slotFields, slots.map(factsOf), ['Booked by']);
+    const rows = slots.map(slot => [onPage(slot, pagesBy).row, ...cells(factsOf(slot))]);
+    return [
+      `# ${literal(heading || title)}`,
+      heading && literal(title),
+      literal(descriptionOf(document)),
+      limit === 0 ? '' : words.limit.line(limit, limit),
+      markdownTable({
+        head: [pagesBy === 'name' && slots[0]?.when ? words.lists.when : words.lists.what, ...head],
+        rows,
+      }).join('\n'),
+    ]
+      .filter(Boolean)
+      .join('\n\n');
+  };
+  const sorted = pagesBy === 'name' ? [...pages].sort(([a], [b]) => a.localeCompare(b)) : [...pages];
+  return sorted.map(pageOf).join('\n\n');
+}
+
+/** A slot's title, divided between its page and its row. */
+function onPage(slot: Bookable, pagesBy: PagesBy | undefined): { heading: string; row: string } {
+  const { when } = slot;
+  if (when === undefined || pagesBy === undefined)
+    return { heading: pagesBy === 'name' ? slot.title : '', row: shownTitle(slot) };
+  if (pagesBy === 'name')
+    return { heading: when.label, row: shownTitle({ ...slot, when: { ...when, label: '' } }) };
+  const { day, hours } = localSpan(when, viewerZone());
+  return { heading: day, row: [hours, when.label].filter(Boolean).join(', ') };
 }
 
 /** This person's bookings, requests and places in line. Those without a date come last. */

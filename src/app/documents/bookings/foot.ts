@@ -13,7 +13,9 @@ import type { Editing } from '../editing.ts';
 import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
 import { calendarItems } from './calendar.ts';
 import type { Wishes } from './line.ts';
+import { listItems } from './lists.ts';
 import { offlineSignUpItem } from './offline-sign-up.ts';
+import { signUpItems } from './sign-up.ts';
 import { awaySinceMs, quietSinceMs, takeOverFrom, takeOverNow, takeOverRestored } from './take-over.ts';
 import { askWhoConfirms, confirmersOf, isAdmin, isOwnChoice, whoConfirmsButton } from './who-confirms.ts';
 import { words } from './words.ts';
@@ -86,12 +88,14 @@ export const optionsOf = (
 ): MenuItem[] => [
   ...(isOrganising
     ? [
+        ...signUpItems(editing),
         { label: words.limit.menu, run: () => void askLimit(editing) },
         offlineSignUpItem(editing),
         { label: words.confirmers.open, run: () => void askWhoConfirms(editing.session) },
       ]
     : []),
-  ...calendarItems(host, editing.session, editing.title().read(), sheet, wishes),
+  ...listItems(host, editing, sheet),
+  ...calendarItems(host, editing, sheet, wishes),
 ];
 
 export function footOf(

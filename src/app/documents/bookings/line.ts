@@ -257,6 +257,7 @@ export class Wishes {
     const words = wishWords(asked, isGone ? { type: 'expired' } : decided, view, {
       next,
       holders,
+      isNumbered: this.#bookables.get(resource)?.kind === 'seats',
       agreed: group?.agreed(name) ?? 0,
       owner: owner === undefined || owner.name === name ? undefined : owner.who,
       hasRoom: group?.hasRoom((wished.pool ?? wished).resource) ?? true,

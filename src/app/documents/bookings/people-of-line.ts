@@ -13,7 +13,7 @@ import { words } from './words.ts';
 /** What a line needs of the sheet's `Allowance`. */
 export interface Standing {
   readonly waiters: NonNullable<ReturnType<Allowance['waiting']['get']>>;
-  /** It is not over, and this person is below the limit. */
+  /** Sign-up is open, it is not over, and this person is below the limit. */
   readonly mayAsk: boolean;
 }
 
@@ -26,7 +26,10 @@ export function holdersOf({ bookable: { kind }, owners }: Line): TemplateResult 
     ${owners
       .toSorted((a, b) => a.place - b.place)
       .map(
-        ({ place, who = words.someone, isHeld }) => html`<li>${words.holders.one(place, who, isHeld)}</li>`,
+        ({ place, who = words.someone, isHeld }) =>
+          html`<li>
+            ${kind === 'seats' ? words.holders.seated(place, who, isHeld) : words.holders.one(who, isHeld)}
+          </li>`,
       )}
   </ul>`;
   if (owners.length <= namesShown) return names;

@@ -121,7 +121,7 @@ export function conflictsOf(
     <ul>
       ${lost.map(({ wish, resource, place, owner }) => {
         const bookable = here.get(resource);
-        const seat = bookable?.kind === 'slot' ? '' : words.conflicts.place(place);
+        const seat = bookable?.kind === 'seats' ? words.conflicts.place(place) : '';
         return html`<li>
           ${bookable?.title ?? ''}${seat}:
           ${words.conflicts.had(nameOf(wish), owner === undefined ? undefined : nameOf(owner))}

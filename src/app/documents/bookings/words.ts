@@ -26,7 +26,7 @@ export const words = {
   },
   room: {
     pooled: (most: number): string =>
-      `This space is nearing its limit of ${most.toLocaleString('en')} different things to book, so these slots will count as one for every 400. Older versions of Peerloom show them as numbered seats.`,
+      `This space is nearing its limit of ${most.toLocaleString('en')} different things to book, so these slots will count as one for every 400.`,
     over: (most: number, left: number): string =>
       `A space can book ${most.toLocaleString('en')} different things in its life, and this one has room for ${String(left)} more. Past that, slots can’t be booked. Add fewer, or start another space.`,
   },
@@ -45,7 +45,8 @@ export const words = {
   calendar: { mine: 'Download my bookings (.ics)', all: 'Download all dates (.ics)', untitled: 'Bookings' },
   holders: {
     label: 'Who has one',
-    one: (place: number, who: string, isHeld: boolean): string =>
+    one: (who: string, isHeld: boolean): string => (isHeld ? `${who} (held)` : who),
+    seated: (place: number, who: string, isHeld: boolean): string =>
       `${who} (no. ${String(place)}${isHeld ? ', held' : ''})`,
     all: (count: number): string => `Who has one (${String(count)})`,
   },
@@ -61,13 +62,55 @@ export const words = {
     field: 'Bookings per person',
     question: {
       title: 'Limit per person',
-      text: 'Upcoming bookings and places on waiting lists count. Leave it empty for no limit. The app keeps this limit; an older version can get past it.',
+      text: 'Upcoming bookings and places on waiting lists count. Leave it empty for no limit.',
       no: 'Cancel',
       yes: 'Save',
     },
     line: (limit: number, left: number): string =>
       `Up to ${countOf(limit, 'booking')} per person.${left === 0 ? ' You’ve reached that limit.' : ''}`,
     over: (who: string, count: number): string => `${who} has ${String(count)}, which is over the limit.`,
+  },
+  question: {
+    menu: 'Ask a question…',
+    field: 'Question',
+    example: 'What will you bring?',
+    setting: {
+      title: 'Ask a question with each booking',
+      text: 'Replying is optional, and only members see the replies. Leave it empty to ask nothing.',
+      no: 'Cancel',
+      yes: 'Save',
+    },
+    asking: {
+      title: 'One question',
+      text: 'Replying is optional. Members can see your reply.',
+      no: 'Cancel',
+      yes: 'Book',
+    },
+    reply: (who: string, reply: string): string => `${who}: “${reply}”`,
+  },
+  closing: {
+    close: 'Close sign-up',
+    reopen: 'Reopen sign-up',
+    closed: { sentence: 'Sign-up is closed.', detail: 'People can still see and cancel their bookings.' },
+    late: (who: string): string => `Late: the request of ${who} arrived after sign-up was closed.`,
+  },
+  forSomeone: {
+    menu: 'Book for someone…',
+    question: { title: 'Book for someone', no: 'Cancel', yes: 'Book' },
+    seat: 'Seat',
+    cancel: (name: string): string => `Cancel for ${name}…`,
+    cancelQuestion: (name: string) => ({
+      title: `Cancel the booking for ${name}?`,
+      no: 'Keep it',
+      yes: 'Cancel booking',
+    }),
+  },
+  noPlace: (count: number): string => `Asked and got no place (${String(count)})`,
+  lists: {
+    print: { name: 'Print a page for each name', day: 'Print a page for each day' },
+    csv: 'Download the bookings (.csv)',
+    what: 'What',
+    when: 'When',
   },
   offlineSignUp: {
     menu: 'Offline sign-up…',
@@ -111,7 +154,6 @@ export const words = {
   holds: (who: string): string => `${who} holds it`,
   verb: 'booked',
   bookedBy: (names: readonly string[]): string => `Booked by ${names.join(', ')}`,
-  bookAs: 'Book under the name',
   book: 'Book',
   bookOne: (title: string): string => `Book ${title}`,
 
@@ -138,7 +180,8 @@ export const words = {
     mine: 'yours',
     gone: (who: string): string => `${who}’s`,
   },
-  free: (left: number, all: number): string => `${String(left)} of ${String(all)} free`,
+  free: (left: number, all: number): string =>
+    all > 1 ? `${String(left)} of ${String(all)} free` : left > 0 ? 'Free' : 'Booked',
 
   left: (left: number, all: number, elsewhere: number): string =>
     `${String(left)} of ${String(all)} left${elsewhere === 0 ? '' : `, ${String(elsewhere)} on other devices`}`,

@@ -16,6 +16,7 @@ export const styles = css`
   .deciding.waiting {
     border-color: var(--waiting);
   }
+  .no-place,
   .full {
     margin-top: 16px;
     padding: 8px 12px;

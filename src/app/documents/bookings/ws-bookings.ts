@@ -7,14 +7,19 @@ import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import type { DeviceId } from '../../../base/ids.ts';
+import { closingOf, memberReplyOf, setMemberReply } from '../../../bookings/sign-up.ts';
 import type { Document } from '../../../crdt/document/document.ts';
+import { descriptionField } from '../description.ts';
 import { addForm } from './add-form.ts';
 import { Agenda, titleOf } from './agenda.ts';
 import { isPast, partiesOf, isOpen } from '../../../workspace/model/sheet.ts';
 import { agendaStyles } from './agenda.styles.ts';
 import { allowanceOf } from '../../../workspace/model/allowance.ts';
+import { forSomeoneItems } from './book-for.ts';
 import { decidingLine, decidingOf, footOf, optionsOf, founderName, waitingOffers } from './foot.ts';
+import { noPlaceList, refusedGuests, type Miss } from './no-place.ts';
 import { holdersOf, joinButton, joinItems, waitersOf, type Standing } from './people-of-line.ts';
+import { notesOn, withReply } from './sign-up.ts';
 import { conflictsOf } from './take-over.ts';
 import { listed, nextWords, noRoomWords, type WishWords } from '../../../bookings/booking-words.ts';
 import { conflictsIn } from '../../../bookings/conflicts.ts';
@@ -33,6 +38,7 @@ import {
   type Bookable,
   type BookableKind,
   type BookingSheet,
+  type Wish,
 } from '../../../bookings/booking-sheet.ts';
 import { briefOf, readersSheet } from './readers-sheet.ts';
 import { Selection, type Chosen } from './selection.ts';
@@ -90,6 +96,8 @@ export class WsBookings extends DocumentScreen {
   #directory: Directory | undefined;
   #ours: readonly DeviceId[] | undefined;
   #wishes = new Wishes(this.#sheet);
+  #notes = new Map<Wish, readonly string[]>();
+  #refused: readonly Miss[] = [];
   readonly #deciding = new GroupController(this);
   readonly #selection = new Selection(this);
   readonly #agenda = new Agenda(this);
@@ -126,20 +134,28 @@ export class WsBookings extends DocumentScreen {
     this.#directory = directory;
     this.#sheet = sheetOf(this.session, this.documentId, directory);
     this.#wishes = new Wishes(this.#sheet, this.#ours);
+    this.#notes = new Map(
+      this.#sheet.wishes.map(wish => [wish, wish.isWithdrawn ? [] : notesOn(this.editing, wish)]),
+    );
+    this.#refused = refusedGuests(this.editing.values.document, this.#sheet);
   }
 
   #edit(edits: (document: Document) => void): void {
     this.editing.values.transact(edits);
   }
-  #wish(bookable: Bookable, place: number, isHeld = false, name?: string): void {
-    this.editing.apply(this.#asking([{ bookable, place }], isHeld, name));
+  #wish(bookable: Bookable, place: number, isHeld = false): void {
+    this.#ask([{ bookable, place }], isHeld);
+  }
+  #ask(chosen: readonly Chosen[], isHeld = false): void {
+    withReply(this.editing, reply => this.editing.apply(this.#asking(chosen, isHeld, reply)));
   }
   /**
    * Several places are one joint booking. Undoing a request cancels it. Undoing that asks again, and
    * someone else may have been quicker.
    */
-  #asking(chosen: readonly Chosen[], isHeld = false, name?: string): Edit {
+  #asking(chosen: readonly Chosen[], isHeld: boolean, reply: string, name?: string): Edit {
     return document => {
+      if (closingOf(document) !== undefined) return undefined;
       const { deviceId, name: who, colour } = selfOf(this.session);
       const isJoint = chosen.length > 1;
       const wallMs = Date.now();
@@ -150,6 +166,7 @@ export class WsBookings extends DocumentScreen {
         const wish = addWish(document, { ...own, bookable, place, isHeld: isHeld || isJoint });
         recordAgreed(document, bookable.id, wish, this.editing.title(bookable.id).read());
         recordAgreed(document, undefined, wish, this.editing.title().read());
+        setMemberReply(document, wish, reply);
         return wish;
       });
       if (isJoint) joinWishes(document, wishes);
@@ -169,13 +186,17 @@ export class WsBookings extends DocumentScreen {
           .filter(one => one.resource === resource)
           .map(bookable => ({ bookable, place })),
       );
-      return this.#asking(chosen, wish.isHeld && !wish.isWanted);
+      return this.#asking(chosen, wish.isHeld && !wish.isWanted, memberReplyOf(document, name));
     };
   }
 
   /** A ticket that this device has in hand is given out at once, also by a device alone. */
   #take(bookable: Bookable): void {
-    this.group.take(bookable.resource, name => this.#wish(bookable, 0, false, name));
+    withReply(this.editing, reply =>
+      this.group.take(bookable.resource, name =>
+        this.editing.apply(this.#asking([{ bookable, place: 0 }], false, reply, name)),
+      ),
+    );
   }
 
   /** What another device has booked: who gives it up signs that. */
@@ -187,8 +208,8 @@ export class WsBookings extends DocumentScreen {
 
   // ── What is shown ──────────────────────────────────────────────────────────────────────────────
 
-  #menu(line: Line, standing: Standing): TemplateResult {
-    const { bookable, owners, hasRoom } = line;
+  #menu(line: Line, standing: Standing, hasRoom: boolean): TemplateResult {
+    const { bookable, owners } = line;
     const { kind, places } = bookable;
     const releasable = owners.filter(({ isReleasable }) => isReleasable);
     const entries = () => [
@@ -199,7 +220,7 @@ export class WsBookings extends DocumentScreen {
         run: () => this.#wish(bookable, kind === 'slot' ? 1 : 0, true),
       },
       ...joinItems(this.editing, line, standing),
-
+      ...(this.isOrganising ? forSomeoneItems(this, this.editing, line, this.#wishes) : []),
       ...(kind === 'slot' || places >= placesMax || !this.isOrganising
         ? []
         : [
@@ -288,7 +309,9 @@ export class WsBookings extends DocumentScreen {
 
   #tickets({ bookable, owners, kept, hasRoom }: Line): TemplateResult {
     const left = Math.max(0, bookable.places - owners.length - kept);
-    return html`<span class="left">${words.left(left, bookable.places, kept)}</span>
+    return html`<span class="left"
+        >${bookable.places === 1 ? words.free(left, 1) : words.left(left, bookable.places, kept)}</span
+      >
       <button
         type="button"
         class="button book"
@@ -349,7 +372,7 @@ export class WsBookings extends DocumentScreen {
             ? html`<span class="left">${words.free(Math.max(0, places - owners.length), places)}</span>`
             : nothing
         }
-        ${this.#menu(offered, standing)}
+        ${this.#menu(line, standing, offered.hasRoom)}
       </div>
       ${kind === 'seats' ? this.#seats(offered) : nothing} ${holdersOf(line)}
       ${traces.map(trace => html`<p class="trace">${trace}</p>`)}
@@ -379,6 +402,9 @@ export class WsBookings extends DocumentScreen {
       clashing.length > 0 ? words.clash(listed(clashing)) : [],
       over > 0 ? words.overbooked(over) : [],
       bookable ? this.#overlaps(bookable) : [],
+      bookable
+        ? wishes.flatMap(wish => this.#notes.get(wish)?.filter(() => isOpen(wish, this.group)) ?? [])
+        : [],
     );
   }
   #overlaps(bookable: Bookable): string[] {
@@ -394,12 +420,15 @@ export class WsBookings extends DocumentScreen {
   override render(): TemplateResult {
     const hasOptions =
       this.isOrganising || (!this.isReader && this.#sheet.bookables.some(({ when }) => when));
+    const isClosed = closingOf(this.editing.values.document) !== undefined;
     const title = html`<div class="top">
         ${this.titleField(words.sheetName, words.placeholder)}${this.editToggle()}
         <ws-menu ?hidden=${!hasOptions} label=${words.options} .items=${this.#options}
           >${icons.settings}</ws-menu
         >
       </div>
+      ${descriptionField(this.editing, this.isOrganising)}
+      ${isClosed ? html`<p class="full"><strong>${words.closing.closed.sentence}</strong> ${words.closing.closed.detail}</p>` : nothing}
       ${this.#traces().map(trace => html`<p class="trace">${trace}</p>`)}`;
     if (this.isReader) return readersSheet(title, this.#sheet, this.group, this.#agenda);
     const { editing, group, documentId } = this;
@@ -427,10 +456,11 @@ export class WsBookings extends DocumentScreen {
         ${deciding.isUrgent ? decidingLine(deciding) : nothing}${pendingLine(this.session)}
       </div>
       ${deciding.isUrgent ? waitingOffers(this.session) : nothing}
-      ${limit === 0 ? nothing : html`<p class="promise">${words.limit.line(limit, left)}</p>`}
+      ${limit === 0 || isClosed ? nothing : html`<p class="promise">${words.limit.line(limit, left)}</p>`}
       ${over.map(({ who, count }) => html`<p class="trace">${words.limit.over(who, count)}</p>`)}
-      ${this.namePrompt(words.bookAs, bookables.length > 0)}
+      ${this.namePrompt(this.isOrganising ? this.#sheet.wishes.some(({ name }) => this.#wishes.isMine(name)) : bookables.length > 0)}
       ${group.hasRoom('') ? nothing : html`<p class="full">${noRoomWords}</p>`}
+      ${this.isOrganising ? noPlaceList(document, this.#sheet, this.#refused, group, this.viewer.directory) : nothing}
       ${this.#agenda.render(bookables, {
         tools: this.isOrganising
           ? html`<button type="button" class="button" @click=${() => void askSlots(this, editing, 1)}>
@@ -447,7 +477,7 @@ export class WsBookings extends DocumentScreen {
           const [line, traces] = [lineOf(bookable), this.#traces(bookable)];
           const standing = {
             waiters: waiting.get(bookable.resource) ?? [],
-            mayAsk: left > 0 && !isPast(bookable),
+            mayAsk: !isClosed && left > 0 && !isPast(bookable),
           };
           const isRenamed = this.isRenaming(bookable.key);
           // Of two thousand lines a click changes one.
@@ -457,7 +487,7 @@ export class WsBookings extends DocumentScreen {
           );
         },
       })}
-      ${this.#selection.bar(bookables, left, chosen => editing.apply(this.#asking(chosen)))}
+      ${isClosed ? nothing : this.#selection.bar(bookables, left, chosen => this.#ask(chosen))}
       ${this.isOrganising ? addForm(this, editing, this.kind, kind => (this.kind = kind)) : nothing}
       ${deletedOf(this.#sheet, this.#wishes, group, editing)}
       ${conflictsOf(conflicts, conflicts.length === 0 ? [] : readBookables(document, documentId), name => this.#wishes.whoOf(name))}

@@ -1,6 +1,7 @@
 /** Reads and writes iCalendar files (RFC 5545) with ical.js. */
 import ICAL from 'ical.js';
 import { Temporal } from 'temporal-polyfill';
+import { calendarSequence } from '../../../base/calendar-sequence.ts';
 import { wallTime, type Dated, type TimeSpan, groupDuplicates } from '../../../ui/time-span.ts';
 import { cleanTitle } from '../../../ui/values.ts';
 import { DateError, datesMax } from './series.ts';
@@ -29,6 +30,7 @@ export function writeCalendar(events: readonly CalendarEvent[], nowMs: number): 
     const event = new ICAL.Component('vevent');
     event.addPropertyWithValue('uid', `${uid}@peerloom`);
     event.addPropertyWithValue('dtstamp', utc(nowMs));
+    event.addPropertyWithValue('sequence', calendarSequence(nowMs));
     event.addPropertyWithValue('dtstart', timeOf(startMs));
     event.addPropertyWithValue('dtend', timeOf(endMs));
     event.addPropertyWithValue('summary', summary);

@@ -11,11 +11,10 @@ export const words = {
   lastDay: 'Last day',
   from: 'From',
   to: 'To',
-  length: 'Length of each',
-  lengthOf: (minutes: number): string => {
-    if (minutes === 0) return 'Undivided';
-    return minutes % 60 === 0 ? countOf(minutes / 60, 'hour') : countOf(minutes, 'minute');
-  },
+  names: 'Names (optional)',
+  namesHelp: 'One a line, or with commas. Each gets the same times.',
+  length: 'Length of each (minutes)',
+  undivided: 'Undivided',
   repeat: 'Repeat',
   howOften: 'How often',
   ordinals: ['first', 'second', 'third', 'fourth', 'fifth'],
@@ -78,6 +77,7 @@ export const words = {
     taken: (title: string): string => `“${title}” is already there.`,
   },
   errors: {
+    length: 'The length must be a whole number of minutes, from 1 to 1,440.',
     noDay: 'Choose the first and the last day.',
     backwards: 'The last day is before the first.',
     year: 'Choose dates between the years 1970 and 9000.',

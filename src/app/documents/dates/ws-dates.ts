@@ -17,9 +17,11 @@ import {
   overlapsAmong,
   wallTime,
 } from '../../../ui/time-span.ts';
+import { cleanTitle } from '../../../ui/values.ts';
 import { areDates, orderIn, parseDates, type Reading, type DateOrder } from './parse.ts';
 import {
   DateError,
+  datesMax,
   expandSeries,
   todayIn,
   weekOf,
@@ -60,7 +62,6 @@ const dayMs = 86_400_000;
 /** An ambiguous time before this one has no likelier half of the day. */
 const morningFrom = '08:00';
 const fileBytesMax = 5_000_000;
-const lengths = [0, 15, 20, 30, 45, 60, 90, 120, 180];
 
 @customElement('ws-dates')
 class WsDates extends LitElement {
@@ -88,6 +89,9 @@ class WsDates extends LitElement {
       }
       .fields > label:has(select, [type='date']) {
         flex-basis: 150px;
+      }
+      .fields > .names {
+        flex-basis: 100%;
       }
       .warning {
         margin-top: 8px;
@@ -133,7 +137,7 @@ class WsDates extends LitElement {
       return;
     try {
       this.#reading = this.source?.(this.form) ?? {
-        dates: this.#spans().map(span => ({ ...span, label: this.form.label })),
+        dates: this.#dates(),
         remarks: [
           ...(this.sentence?.ignored ? [words.ignored(this.sentence.ignored)] : []),
           ...(this.form.to > '00:00' && this.form.to <= this.form.from ? [words.overnight] : []),
@@ -144,6 +148,27 @@ class WsDates extends LitElement {
       if (!(error instanceof DateError)) throw error;
       this.#reading = error.message;
     }
+  }
+
+  /** A sheet gets the same times for each name. */
+  #dates(): Dated[] {
+    const { label, minutes } = this.form;
+    if (!Number.isInteger(minutes) || minutes < 0 || minutes > 1440) throw new DateError(words.errors.length);
+    const names = this.request.places ? namesIn(label) : [label];
+    const spans = this.#spans();
+    if (spans.length * names.length > datesMax) throw new DateError(words.errors.tooMany(datesMax));
+    return spans.flatMap(span => names.map(name => ({ ...span, label: name })));
+  }
+
+  #names(): TemplateResult {
+    return html`<label class="names"
+      >${words.names}<textarea
+        rows="2"
+        placeholder=${words.namesHelp}
+        .value=${guard([], () => this.form.label)}
+        @input=${(event: Event) => this.#set({ label: valueOf(event) })}
+      ></textarea>
+    </label>`;
   }
 
   #spans(): ReturnType<typeof expandSeries> {
@@ -246,17 +271,19 @@ class WsDates extends LitElement {
       <div class="fields">
         ${hasMonth ? nothing : this.#input('firstDay', 'date', repeats ? words.firstDay : words.date)}
         ${hasMonth || repeats ? nothing : this.#input('endDay', 'date', words.endDay)}
-        ${this.#input('label', 'text', words.label)}
+        ${this.request.places ? this.#names() : this.#input('label', 'text', words.label)}
       </div>
       <div class="fields">
         ${this.#input('from', 'time', words.from)} ${this.#input('to', 'time', words.to)}
         <label
-          >${words.length}<select @change=${(event: Event) => this.#set({ minutes: Number(valueOf(event)) })}>
-            ${[...new Set([...lengths, minutes])].map(
-              one => html`<option value=${one} ?selected=${one === minutes}>${words.lengthOf(one)}</option>`,
-            )}
-          </select></label
-        >
+          >${words.length}<input
+            type="number"
+            min="1"
+            max="1440"
+            placeholder=${words.undivided}
+            value=${guard([], () => minutes || '')}
+            @input=${(event: Event) => this.#set({ minutes: Number(valueOf(event)) })}
+        /></label>
       </div>
       <fieldset aria-label=${words.days}>
         <p>${tick('checkbox', words.repeat, repeats, () => this.#setRepeating(!repeats))}</p>
@@ -430,6 +457,15 @@ class WsDates extends LitElement {
 }
 
 const valueOf = ({ currentTarget }: Event): string => (currentTarget as HTMLInputElement).value;
+
+/** One a line. A single line is divided at its commas. */
+function namesIn(text: string): string[] {
+  const names = text
+    .split(text.includes('\n') ? '\n' : /[,;،、，]/)
+    .map(cleanTitle)
+    .filter(Boolean);
+  return names.length === 0 ? [''] : [...new Set(names)];
+}
 
 const weekdayOf = (day: string): number => weekOf(day).indexOf(day) + 1;
 const toggled = <T>(all: readonly T[], one: T): T[] =>

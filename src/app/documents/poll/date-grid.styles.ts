@@ -46,13 +46,6 @@ export const gridStyles = css`
   .crowded .person .reply {
     width: 26px;
   }
-  .address {
-    display: block;
-    width: fit-content;
-    padding-block: 4px;
-    color: var(--thread);
-    overflow-wrap: anywhere;
-  }
   tbody :is(th, td) {
     border-top: 1px solid var(--line-soft);
   }
@@ -144,19 +137,6 @@ export const gridStyles = css`
       height: 44px;
     }
   }
-  .description {
-    width: 100%;
-    margin-top: 8px;
-    padding: 4px 0;
-    border: 0;
-    background: none;
-    color: var(--ink);
-    font-size: 16px;
-  }
-  .description::placeholder {
-    color: var(--ink-3);
-    opacity: 1;
-  }
   .swipe {
     display: none;
     color: var(--ink-2);
@@ -166,9 +146,6 @@ export const gridStyles = css`
   @media (max-width: 699px) {
     .swipe {
       display: block;
-    }
-    .description {
-      min-height: 44px;
     }
   }
 `;

@@ -56,12 +56,20 @@ export const words = {
   },
   missing: (names: readonly string[]): string => `Not answered yet: ${names.join(', ')}`,
   options: 'Poll options',
-  voteAs: 'Vote under the name',
+  forSomeone: {
+    open: 'Answer for someone…',
+    question: {
+      title: 'Answer for someone',
+      text: 'They are listed as a guest. With nothing chosen, their answer is “None of these”.',
+      no: 'Cancel',
+      yes: 'Save',
+    },
+    replaces: (name: string): string => `This replaces the answer that was entered for ${name}.`,
+  },
+  none: (names: readonly string[]): string => `None of these: ${names.join(', ')}`,
   verb: 'voted for',
   movedFrom: (title: string): string => `Moved from ${title}.`,
   unanswered: 'Waiting for your answer',
-  description: 'Description',
-  describe: 'Add a description',
 
   /** For each change of the rules: its menu item, what it does to the votes, and its trace. */
   rules: {

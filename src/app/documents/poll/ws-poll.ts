@@ -10,19 +10,21 @@ import { ask } from '../../../ui/ask.ts';
 import { base, hues } from '../../../ui/base.styles.ts';
 import { bundled } from '../../../ui/bundles.ts';
 import { documentStyles } from '../../../ui/document.styles.ts';
-import { draftField, field } from '../../../ui/field.ts';
+import { draftField } from '../../../ui/field.ts';
 import { nameOf } from '../../../ui/names.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { PersonRef } from '../../../workspace/model/people.ts';
 import { recordAgreed } from '../../../workspace/model/agreed.ts';
+import { descriptionField } from '../description.ts';
 import { tracesOf } from '../rename-traces.ts';
 import { DocumentScreen } from '../document-screen.ts';
 import type { Step } from '../editing.ts';
 import { takesLists } from '../takes-lists.ts';
-import { type Edit, setValue } from '../../../workspace/model/edits.ts';
+import type { Edit } from '../../../workspace/model/edits.ts';
 import { datedTitle } from '../../../ui/time-span.ts';
 import { chooseDates, mayBeDates, editItems, takeCalendars } from '../dates/dates.ts';
+import { answerForSomeone } from './answer-for.ts';
 import { dateGrid } from './date-grid.ts';
 import { gridStyles } from './date-grid.styles.ts';
 import {
@@ -34,7 +36,6 @@ import {
   readResult,
   leadersOf,
   chooseWinner,
-  descriptionLengthMax,
 } from '../../../workspace/model/date-poll.ts';
 import { closedPanel, dateItems, missingLine } from './outcome.ts';
 import { items } from './items.ts';
@@ -56,11 +57,8 @@ import { words } from './words.ts';
 import { styles } from './ws-poll.styles.ts';
 import '../../../ui/ws-menu.ts';
 import '../../people/ws-avatar.ts';
-import { textValue } from '../../../ui/values.ts';
 import { storeDraft } from '../../../ui/drafts.ts';
-import { addToReview } from '../../../workspace/model/review.ts';
 import { formerDateOf, moveDate } from './move-date.ts';
-import { withAddresses } from '../../../workspace/export/bare-address.ts';
 import type { DatesInput } from '../dates/ws-dates.ts';
 
 const ruleChangesShown = 3;
@@ -132,34 +130,6 @@ export class WsPoll extends DocumentScreen {
     label: words.closing.choose,
     run: () => this.editing.apply(chooseWinner(selfOf(this.session), key, this.viewer.directory)),
   });
-
-  #description(text: string): unknown {
-    const { editing } = this;
-    if (text === '' && !this.isOrganising) return nothing;
-    return field(
-      {
-        id: `${this.documentId}/description`,
-        read: () => textValue(editing.values.document.root.get('description'), descriptionLengthMax),
-        overwrites: lost =>
-          this.session.catalogue.transact(catalogue =>
-            addToReview(catalogue, {
-              key: `typed ${crypto.randomUUID()}`,
-              type: 'value',
-              target: { documentId: this.documentId },
-              text: JSON.stringify(['description', lost]),
-            }),
-          ),
-        write: (typed, typing) => editing.apply(setValue(undefined, 'description', typed), typing),
-      },
-      {
-        label: words.description,
-        className: 'description',
-        placeholder: words.describe,
-        lengthMax: descriptionLengthMax,
-        isReadOnly: !this.isOrganising,
-      },
-    );
-  }
 
   #vote({ id, title }: Answer, edit: (voter: PersonRef) => Edit): void {
     if (this.#isFixed) return;
@@ -333,12 +303,12 @@ export class WsPoll extends DocumentScreen {
     const people = all.filter(({ replies }) => [...replies.keys()].some(key => live.has(key)));
     const closing = readClosing(document, all, directory);
     this.#isClosed = closing !== undefined;
+    const declined = people.filter(({ replies }) => ![...replies.values()].includes('yes'));
     const hasDates = isDatePoll(poll);
     const promise = poll.by === 'tally' ? words.byTally : poll.several ? words.byVotesSeveral : words.byVotes;
     return html`<div class="sheet">
       <div class="top">${this.titleField(words.pollName, words.placeholder)}${this.editToggle()}</div>
-      ${this.#description(poll.description)}
-      ${withAddresses(poll.description).map(({ text, href }) => href && html`<a class="address" href=${href} target="_blank" rel="noreferrer">${text}</a>`)}
+      ${descriptionField(this.editing, this.isOrganising)}
       <p class="promise" ?hidden=${this.#isFixed}>${hasDates ? words.dates.promise : promise}</p>
       ${this.#traces({ title: this.name }, people).map(trace => html`<p class="trace">${trace}</p>`)}
       ${closing && closedPanel(this, this.editing, closing, poll.winner ? [poll.winner] : leadersOf(poll), this.isOrganising ? this.#choose : undefined)}
@@ -349,9 +319,10 @@ export class WsPoll extends DocumentScreen {
               ${bundled(poll.answers, 56, answer => this.#guarded(answer, poll, people))}
             </div>`
       }
+      ${hasDates || poll.by === 'tally' || declined.length === 0 ? nothing : html`<p class="promise">${words.none(declined.map(({ name }) => name))}</p>`}
       ${this.#isFixed || !this.isOrganising ? nothing : this.#adding(poll)}
       ${poll.by === 'votes' ? missingLine(this.session, people, directory) : nothing}
-      ${this.namePrompt(words.voteAs, this.hasVoted)}
+      ${this.namePrompt(this.hasVoted)}
       ${this.#uncounted(poll).map(said => html`<p class="undecided">${said}</p>`)}
       ${readRuleChanges(document, directory)
         .slice(-ruleChangesShown)
@@ -413,7 +384,7 @@ export class WsPoll extends DocumentScreen {
     const votes = several ? words.people(voted) : words.votes(voted);
     return html`<div class="foot">
       <span role="status"
-        >${isDatePoll(poll) ? words.dates.answered(answered) : by === 'votes' ? votes : ''}</span
+        >${isDatePoll(poll) || (by === 'votes' && answered > voted + poll.undecided.length) ? words.dates.answered(answered) : by === 'votes' ? votes : ''}</span
       >
       <ws-menu ?hidden=${!this.isOrganising} label=${words.options} .items=${this.#options(poll)}
         >${icons.settings}</ws-menu
@@ -427,6 +398,11 @@ export class WsPoll extends DocumentScreen {
       run: () => void this.#changeRules(change, poll),
     });
     return [
+      {
+        label: words.forSomeone.open,
+        disabled: this.#isClosed || poll.by === 'tally' || poll.answers.length === 0,
+        run: () => void answerForSomeone(this, this.editing),
+      },
       { ...item(poll.several ? 'single' : 'several'), disabled: poll.by === 'tally' },
       ...(poll.by === 'votes' && poll.answers.some(({ when }) => when) ? [] : [item(ruleChanges[poll.by])]),
       {

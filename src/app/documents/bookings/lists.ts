@@ -1,0 +1,69 @@
+/** A sheet's lists: a printed page for each name or day, and a CSV with a row for each booking. */
+import { confirmedOf, type BookingSheet, type Decisions } from '../../../bookings/booking-sheet.ts';
+import type { Document } from '../../../crdt/document/document.ts';
+import { replyOf } from '../../../guests/members/guest-requests.ts';
+import { plainName } from '../../../guests/members/records.ts';
+import { saveFile } from '../../../ui/save-file.ts';
+import { wallTime, type TimeSpan } from '../../../ui/time-span.ts';
+import type { MenuItem } from '../../../ui/ws-menu.ts';
+import type { Table } from '../../../workspace/export/tables.ts';
+import { reportUnloaded } from '../dates/dates.ts';
+import type { Editing } from '../editing.ts';
+import { requestPrint } from '../print-request.ts';
+import { words } from './words.ts';
+
+/** Date, start and end, in the slot's own zone. An end on another day has its date. */
+function timeCells({ startMs, endMs, zone, isAllDay }: TimeSpan): string[] {
+  const start = wallTime(startMs, zone);
+  const end = wallTime(endMs - Number(isAllDay), zone);
+  const endDate = end.date === start.date ? '' : end.date;
+  return isAllDay ? [start.date, '', endDate] : [start.date, start.time, `${endDate} ${end.time}`.trim()];
+}
+
+function bookingsTable(document: Document, { bookables, wishes }: BookingSheet, group: Decisions): Table {
+  const named = new Map(wishes.map(wish => [wish.name, wish]));
+  const hasSeats = bookables.some(({ kind }) => kind === 'seats');
+  const rows = bookables.flatMap(slot =>
+    [...confirmedOf(group, slot, name => named.get(name))].map(([place, name]) => {
+      const wish = named.get(name);
+      return [
+        ...(slot.when ? timeCells(slot.when) : ['', '', '']),
+        slot.when?.label ?? slot.title,
+        wish && plainName(wish.deviceId, wish.who),
+        replyOf(document, name),
+        ...(hasSeats ? [slot.kind === 'seats' ? place : undefined] : []),
+      ];
+    }),
+  );
+  return {
+    name: 'Bookings',
+    head: ['Date', 'Start', 'End', 'Slot', 'Person', 'Answer', ...(hasSeats ? ['Seat'] : [])],
+    rows,
+  };
+}
+
+export function listItems(host: HTMLElement, editing: Editing, sheet: BookingSheet): MenuItem[] {
+  const { session, documentId, values } = editing;
+  const shown = editing.title().read() || words.calendar.untitled;
+  const print = (pagesBy: 'name' | 'day'): MenuItem => ({
+    label: words.lists.print[pagesBy],
+    run: () => requestPrint(host, { session, document: { documentId, kind: 'bookings', shown }, pagesBy }),
+  });
+  const download = (): void =>
+    void import('../../../workspace/export/csv.ts').then(
+      // Excel needs the byte order mark to read UTF-8.
+      ({ csvOf }) =>
+        saveFile(
+          `${shown}.csv`,
+          new Blob(['\ufeff', csvOf(bookingsTable(values.document, sheet, session.group))], {
+            type: 'text/csv',
+          }),
+        ),
+      (error: unknown) => reportUnloaded(host, error),
+    );
+  return [
+    ...(sheet.bookables.some(({ when }) => when?.label !== '') ? [print('name')] : []),
+    ...(sheet.bookables.some(({ when }) => when) ? [print('day')] : []),
+    { label: words.lists.csv, run: download },
+  ];
+}

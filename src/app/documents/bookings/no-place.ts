@@ -1,0 +1,73 @@
+/** For an organiser: who asked and got no place. */
+import { html, nothing, type TemplateResult } from 'lit';
+import type { DeviceId } from '../../../base/ids.ts';
+import type { Bookable, BookingSheet, Decisions } from '../../../bookings/booking-sheet.ts';
+import type { Document } from '../../../crdt/document/document.ts';
+import { nodeHashOf } from '../../../guests/answer.ts';
+import { guestOf, wishNameOf } from '../../../guests/members/guest-requests.ts';
+import { itemOf } from '../../../guests/members/items.ts';
+import { profileOf, readGuests } from '../../../guests/members/records.ts';
+import type { Directory } from '../../../workspace/model/people.ts';
+import { isOpen, isPast } from '../../../workspace/model/sheet.ts';
+import { shownTitle } from '../dates/local-dates.ts';
+import { words } from './words.ts';
+
+export interface Miss {
+  readonly deviceId: DeviceId;
+  readonly who: string;
+  readonly slot: Bookable | undefined;
+}
+
+/** Guests' requests that never reached the group: their slot had changed, or a limit was reached. */
+export function refusedGuests(document: Document, { bookables, deleted }: BookingSheet): Miss[] {
+  return readGuests(document).flatMap(guest =>
+    guest.requests
+      .filter(request => !document.map('wishes').has(wishNameOf(guest, request)))
+      .map(({ item }) => ({
+        deviceId: guest.id,
+        who: profileOf(guest).who,
+        slot: [...bookables, ...deleted].find(slot => nodeHashOf(itemOf(slot).id) === nodeHashOf(item)),
+      })),
+  );
+}
+
+/** A person leaves the list once they have another place under the same name, such as another time with that teacher. */
+export function noPlaceList(
+  document: Document,
+  { bookables, wishes }: BookingSheet,
+  refused: readonly Miss[],
+  group: Decisions,
+  directory: Directory,
+): TemplateResult | typeof nothing {
+  const taken = wishes.filter(
+    ({ name }) => group.wish(name)?.type === 'taken' && guestOf(document, name)?.isRemoved !== true,
+  );
+  if (taken.length + refused.length === 0) return nothing;
+  const slots = new Map(bookables.map(slot => [slot.resource, slot]));
+  const missOf = ({ deviceId, who, resource }: (typeof wishes)[number]): Miss => ({
+    deviceId,
+    who,
+    slot: slots.get(resource),
+  });
+  const keyOf = ({ deviceId, slot }: Miss): string =>
+    `${directory.personOf(deviceId)} ${slot?.when?.label ?? slot?.key ?? ''}`;
+  const served = new Set(
+    wishes
+      .filter(wish => isOpen(wish, group))
+      .map(missOf)
+      .map(keyOf),
+  );
+  const misses = new Map([...taken.map(missOf), ...refused].map(miss => [keyOf(miss), miss]));
+  const lines = [...misses].flatMap(([key, { who, slot }]) =>
+    served.has(key) || slot === undefined || isPast(slot)
+      ? []
+      : html`<li><bdi>${who}</bdi>: ${shownTitle(slot)}</li>`,
+  );
+  if (lines.length === 0) return nothing;
+  return html`<details class="no-place" open>
+    <summary>${words.noPlace(lines.length)}</summary>
+    <ul>
+      ${lines}
+    </ul>
+  </details>`;
+}

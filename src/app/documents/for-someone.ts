@@ -1,0 +1,43 @@
+/** What *Book for someone…* and *Answer for someone…* share. */
+import { html, type TemplateResult } from 'lit';
+import type { Document } from '../../crdt/document/document.ts';
+import { cleanGuestName } from '../../guests/answer.ts';
+import { guestLimits } from '../../guests/limits.ts';
+import type { Answerable } from '../../guests/members/intake.ts';
+import type { Entry } from '../../guests/members/on-behalf.ts';
+import { words } from './editing-words.ts';
+import type { Editing } from './editing.ts';
+
+export const theirNameField = (): TemplateResult =>
+  html`<label class="whole"
+    >${words.forSomeone.name}<input
+      name="name"
+      dir="auto"
+      autocomplete="off"
+      required
+      maxlength=${guestLimits.nameLength}
+  /></label>`;
+
+export const nameIn = (form: FormData): string => cleanGuestName(form.get('name') as string);
+export const checkName = (form: FormData): string | undefined =>
+  nameIn(form) === '' ? words.forSomeone.nameNeeded : undefined;
+
+export const entryOf = ({ session }: Editing, name: string): Entry => ({
+  name,
+  by: session.deviceId,
+  random: crypto.getRandomValues(new Uint8Array(20)),
+});
+
+/** For use inside one of `editing`'s transactions. */
+export const targetOf = (
+  { documentId, session }: Editing,
+  kind: Answerable['kind'],
+  document: Document,
+): Answerable => ({
+  kind,
+  documentId,
+  document,
+  transact: edit => void edit(),
+  decisions: session.group,
+  nowMs: Date.now(),
+});

@@ -1,0 +1,60 @@
+/** A member books or answers for somebody else, who becomes a guest without a key (GUEST21). It needs no link. */
+import { toHex } from '../../base/bytes.ts';
+import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';
+import type { Bookable } from '../../bookings/booking-sheet.ts';
+import { isSameName, parseAnswer, type GuestAnswer } from '../answer.ts';
+import { encodeReplies } from '../question-replies.ts';
+import { wishNameOf } from './guest-requests.ts';
+import { reconcile, type Answerable } from './intake.ts';
+import { itemOf } from './items.ts';
+import { hasRoom, readGuests, storeAnswer, type Guest } from './records.ts';
+
+export interface Entry {
+  readonly name: string;
+  /** The member's device. */
+  readonly by: DeviceId;
+  /** 20 bytes. */
+  readonly random: Uint8Array;
+}
+
+/** Undefined if a limit of guests is reached. */
+function enter(
+  target: Answerable,
+  { name, by, random }: Entry,
+  content: Pick<GuestAnswer, 'replies' | 'requests'>,
+  earlier?: Guest,
+): DeviceId | undefined {
+  const { document, nowMs, transact } = target;
+  const id = earlier?.id ?? ((guestIdPrefix + toHex(random.subarray(0, 12))) as DeviceId);
+  const answer = parseAnswer(JSON.stringify({ ...content, name, revision: (earlier?.revision ?? 0) + 1 }));
+  if (answer === undefined || !hasRoom(document, id)) return undefined;
+  const hash = toHex(random.subarray(12));
+  transact(() => storeAnswer(document, { id, answer, hash }, { receivedMs: nowMs, enteredBy: by }));
+  reconcile(target);
+  return id;
+}
+
+/**
+ * Returns the name of the wish. Each booking is a guest of its own: an answer replaces the one before, so two members
+ * who added to one guest while apart would cancel each other's bookings.
+ */
+export function bookFor(
+  target: Answerable,
+  entry: Entry,
+  slot: Bookable,
+  place: number,
+  reply: string,
+): string | undefined {
+  const request = { item: itemOf(slot).id, place, since: 1 };
+  const id = enter(target, entry, { requests: [request], replies: encodeReplies(new Map([[1, reply]])) });
+  const wish = id && wishNameOf({ id }, request);
+  return wish && target.document.map('wishes').has(wish) ? wish : undefined;
+}
+
+/** A guest with a key is never found by name (GUEST14). */
+export const enteredAs = (document: Answerable['document'], name: string): Guest | undefined =>
+  readGuests(document).find(guest => guest.enteredBy !== undefined && isSameName(guest.name, name));
+
+/** Replaces what a member has entered under this name before. */
+export const answerFor = (target: Answerable, entry: Entry, replies: GuestAnswer['replies']): boolean =>
+  enter(target, entry, { replies, requests: [] }, enteredAs(target.document, entry.name)) !== undefined;

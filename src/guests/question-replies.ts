@@ -1,0 +1,49 @@
+/**
+ * A guest's replies to a sheet's question (GUEST20). Writers before 1.3 store only the fields of an answer that they
+ * know. So the text travels in the keys of `replies`, which they keep, and use only for polls.
+ */
+import { fromHex, toHex, utf8 } from '../base/bytes.ts';
+import { plainLine } from '../base/plain-line.ts';
+import type { GuestAnswer } from './answer.ts';
+import { guestLimits } from './limits.ts';
+
+/** By the `since` of a request. */
+export type QuestionReplies = ReadonlyMap<number, string>;
+
+const cleanReply = (text: string): string =>
+  plainLine(
+    text
+      .replace(/\s+/g, ' ')
+      .slice(0, guestLimits.replyLength)
+      .replace(/\p{Cs}/gu, ''),
+  );
+
+/** A key is its index in two hex digits, and seven bytes of the lines `SINCE TEXT`, padded with line breaks. */
+export function encodeReplies(replies: QuestionReplies): GuestAnswer['replies'] {
+  const lines = [...replies].flatMap(([since, text]) =>
+    cleanReply(text) === '' ? [] : `${String(since)} ${cleanReply(text)}`,
+  );
+  const pieces = toHex(utf8(lines.join('\n'))).match(/.{1,14}/g) ?? [];
+  return Object.fromEntries(
+    pieces.map((piece, at) => [at.toString(16).padStart(2, '0') + piece.padEnd(14, '0a'), 'n']),
+  );
+}
+
+/** Of an answer that `parseAnswer` has accepted. */
+export function decodeReplies({ replies }: Pick<GuestAnswer, 'replies'>): QuestionReplies {
+  const pieces = Object.keys(replies)
+    .sort()
+    .map(key => key.slice(2));
+  const lines = new TextDecoder().decode(fromHex(pieces.join(''))).matchAll(/^(\d+) (.*)$/gm);
+  return new Map([...lines].map(([, since, text = '']) => [Number(since), cleanReply(text)]));
+}
+
+/** The `replies` of an answer with these requests, of which the last may be new. */
+export function repliesFor(
+  requests: GuestAnswer['requests'],
+  earlier: Pick<GuestAnswer, 'replies'>,
+  added: QuestionReplies = new Map(),
+): GuestAnswer['replies'] {
+  const known = new Map([...decodeReplies(earlier), ...added]);
+  return encodeReplies(new Map(requests.map(({ since }) => [since, known.get(since) ?? ''])));
+}

@@ -1,0 +1,8 @@
+import type { Document } from '../../crdt/document/document.ts';
+import { textValue } from '../../ui/values.ts';
+
+export const descriptionLengthMax = 2000;
+
+/** Of a poll or a sheet. */
+export const descriptionOf = ({ root }: Document): string =>
+  textValue(root.get('description'), descriptionLengthMax);

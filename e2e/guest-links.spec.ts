@@ -1,18 +1,29 @@
-/** Guest links, with the real server, ciphers and limits. With PEERLOOM_SHOTS=DIR each screen is saved there. */
+/** Guest links, with the real server, ciphers and limits. */
 import { randomBytes } from 'node:crypto';
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Browser, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { createSignalingServer } from '../signaling-server/server.ts';
 import { GuestClient } from '../src/guests/client.ts';
 import { decodeFragment } from '../src/guests/keys.ts';
 import { aesGcm } from '../src/space/web/aes-gcm.ts';
 import { requestOf } from '../src/space/web/mailbox-http.ts';
 import { nobleCurves } from '../src/sync/locks/noble-curves.ts';
-import { askToRemove, pressAndFollow, takeLink, unfold } from './access-screens.ts';
-import { axeSource, faultsOf } from './axe.ts';
+import { askToRemove, pressAndFollow, unfold } from './access-screens.ts';
 import { Booker } from './booking.ts';
+import {
+  ask,
+  button,
+  choose,
+  comesToSay,
+  invitationOf,
+  look,
+  main,
+  makeLink,
+  member,
+  phone,
+} from './guest-screens.ts';
 import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { expect, test as base } from './test.ts';
@@ -31,68 +42,8 @@ const test = base.extend<{ folder: string }>({
   ],
 });
 
-const berlin = { timezoneId: 'Europe/Berlin', reducedMotion: 'reduce' } as const;
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
-const main = (page: Page) => page.getByRole('main');
 const markup = '=1+1 <b>**Ravi**</b>';
 
-async function look(page: Page, name: string): Promise<void> {
-  if (await page.evaluate(() => !('axe' in globalThis))) await page.evaluate(axeSource);
-  expect.soft(await faultsOf(page, name)).toEqual([]);
-  const folder = process.env.PEERLOOM_SHOTS;
-  if (folder !== undefined) await page.screenshot({ path: join(folder, `${name}.png`) });
-}
-async function member(browser: Browser, url: string, name: string): Promise<Booker> {
-  const context = await browser.newContext({ ...berlin, permissions: ['clipboard-read', 'clipboard-write'] });
-  return new Booker(await Writer.open(context, url, name), name);
-}
-async function phone(
-  browser: Browser,
-  link: string,
-  locale = 'en-GB',
-  colorScheme: 'light' | 'dark' = 'light',
-): Promise<Page> {
-  const context = await browser.newContext({
-    ...berlin,
-    locale,
-    colorScheme,
-    viewport: { width: 375, height: 800 },
-    isMobile: true,
-    hasTouch: true,
-  });
-  const page = await context.newPage();
-  await page.goto(link);
-  return page;
-}
-async function ask(guest: Page, name: string, slot: string): Promise<void> {
-  await guest.locator('#name').fill(name);
-  await button(guest, new RegExp(`: ${slot}`)).tap();
-  await expect(main(guest)).toContainText(/Sent\.|Confirmed\.|Gesendet\.|Envoyé\./);
-}
-/** Reloads until it says so: a page that waits for nothing looks only once a minute. */
-const comesToSay = (guest: Page, text: string) =>
-  expect(async () => {
-    await guest.reload();
-    await expect(main(guest)).toContainText(text, { timeout: 3000 });
-  }).toPass({ timeout: 60_000 });
-
-async function choose(page: Page, menu: string | RegExp, item: string): Promise<void> {
-  await button(page, menu).click();
-  await page.getByRole('menuitem', { name: item }).click();
-}
-async function makeLink(page: Page, title: string, showsNames = false): Promise<string> {
-  await choose(page, `${title}: more`, 'Guest link…');
-  if (showsNames) await page.getByLabel('Show everyone’s names').check();
-  await button(page, 'Make a guest link').click();
-  await expect(page.getByRole('dialog')).toContainText('Guests see the latest version');
-  const link = await page.getByRole('textbox', { name: 'Guest link' }).inputValue();
-  await page.keyboard.press('Escape');
-  return link;
-}
-async function invitationOf({ page, writer }: Booker): Promise<string> {
-  await button(page, 'Share').click();
-  return takeLink(writer);
-}
 async function addDate(page: Page, text: string): Promise<void> {
   await page.getByRole('textbox', { name: /^Add (an answer|what can)/ }).fill(text);
   await page.keyboard.press('Enter');
@@ -174,7 +125,9 @@ test('three guests answer on phones while the organiser is away, two of them for
   await expect(back.bookable('Cakes')).toContainText(markup);
   await look(page, 'sheet');
   await button(page, /^What’s new/).click();
-  await expect(page.getByRole('dialog')).toContainText(/Guests answered.*Philippa.*Quentin/);
+  await expect(page.getByRole('dialog')).toContainText(
+    /Quentin \(guest\) got no place.*Philippa \(guest\) booked/s,
+  );
   await page.keyboard.press('Escape');
   const paper = () =>
     page.evaluate(() => {
@@ -210,9 +163,11 @@ test('three guests answer on phones while the organiser is away, two of them for
   expect(disk.length).toBeGreaterThan(view.length);
   expect(['Grill', 'Shifts', ...hidden].filter(word => disk.includes(word))).toEqual([]);
 
+  await button(pia, 'Copy personal link: Philippa').tap();
   const tablet = await phone(browser, await pia.getByLabel('Your personal link').inputValue(), 'es-MX');
   await expect(tablet.getByLabel('Tu nombre')).toHaveValue('Philippa');
   await button(tablet, /^Cancelar/).tap();
+  await button(tablet, 'Cancelar la reserva').tap();
   await expect(back.bookable('Grill')).not.toContainText('Philippa');
 
   await page.setViewportSize({ width: 375, height: 800 });

@@ -108,7 +108,7 @@ test('a club plans a date, books, waits, assigns cards, and finds what is new af
   let cleo = await cleoContext.newPage();
   await cleo.goto(link);
   await button(cleo, /^No: Sun 4 Apr/).click();
-  await enter(cleo, 'Vote under the name', 'Cleo');
+  await enter(cleo, 'Your own name', 'Cleo');
   await button(cleo, 'If need be: Sun 11 Apr 2038, 02:00–04:00').click();
   await expect(ana.getByText('Not answered yet: Bo')).toBeVisible();
   await go(bo, 'Season opening');

@@ -80,6 +80,10 @@ export const yearPlants = [
     ["past === 'with-past' ?", 'false ?'],
     [' && !isKept(name, resource)', ''],
   ),
+  plant('closed-sheet-takes-requests', 0, 'a page books although sign-up is closed', 'src/guests/client.ts', [
+    'this.isSignUpClosed ?',
+    'false ?',
+  ]),
   plant('pointer-moves-early', 17, 'a code leads to the new mailbox before that is filled', HANDOVER, [
     'this.#phase.pointers : new Set()',
     'pointers : pointers',

@@ -20,7 +20,7 @@ import { must } from '../checker.ts';
 import { itemsOf, openAsGuest } from './guest.ts';
 import { pollId, shiftsId } from './guests.ts';
 import { Member } from './member.ts';
-import { pick, storyOf, type Story } from './steps.ts';
+import { pick, storyOf, weighted, type Story } from './steps.ts';
 import { eventually } from './violation.ts';
 import { VirtualWorld } from './world.ts';
 
@@ -53,9 +53,7 @@ interface FamiliesPlan {
 
 export function planFamilies(seed: string): FamiliesPlan {
   const random = new SeededRandom(seed).split('families');
-  const kinds = Object.entries(weights).flatMap(([kind, weight]) =>
-    Array<Step['kind']>(weight).fill(kind as Step['kind']),
-  );
+  const kinds = weighted(weights);
   const rush = pick(random, [0, 7]);
   const steps = Array.from({ length: 30 }, (_, at) => ({
     // A fresh link is often answered by several before an organiser is back.

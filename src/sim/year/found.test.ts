@@ -6,6 +6,7 @@ import { runPeople } from './people/neighbours.ts';
 import { planPeople } from './people/plan.ts';
 import { planYear, settingsOf } from './plan.ts';
 import { runYear } from './scenario.ts';
+import { planSignUps, runSignUps } from './sign-ups.ts';
 
 const plain = { longLogBatches: 1024, compacts: false, erases: false, diskStallMs: 0, loadMs: 20 };
 const compacted = { longLogBatches: 8, compacts: true };
@@ -63,4 +64,10 @@ test('[GUEST19] lessons with wrong clocks and background visits keep their promi
   const { violation, counts } = await runLessons(planLessons('7'));
   expect(violation).toBeUndefined();
   expect(Object.keys(counts)).toEqual(expect.arrayContaining(['wrongClocks', 'backgroundChecks']));
+});
+
+test('[BOOK6] [GUEST20] [GUEST21] closing, replies and acting for others keep their promises', async () => {
+  const { violation, counts } = await runSignUps(planSignUps('4'));
+  expect(violation).toBeUndefined();
+  expect(Object.keys(counts).sort()).toEqual(['bookingsForOthers', 'closedChecks']);
 });

@@ -16,7 +16,7 @@ import { itemsOf, openAsGuest } from './guest.ts';
 import { shiftsId } from './guests.ts';
 import { Member } from './member.ts';
 import { pairedDevice } from './newcomers.ts';
-import { pick, storyOf, type Story } from './steps.ts';
+import { pick, storyOf, weighted, type Story } from './steps.ts';
 import { eventually } from './violation.ts';
 import { VirtualWorld } from './world.ts';
 
@@ -51,9 +51,7 @@ interface LessonsPlan {
 
 export function planLessons(seed: string): LessonsPlan {
   const random = new SeededRandom(seed).split('lessons');
-  const kinds = Object.entries(weights).flatMap(([kind, weight]) =>
-    Array<Step['kind']>(weight).fill(kind as Step['kind']),
-  );
+  const kinds = weighted(weights);
   const steps = Array.from({ length: 18 }, () => ({
     kind: pick(random, kinds),
     who: random.below(12),

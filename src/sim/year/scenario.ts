@@ -11,6 +11,7 @@ import { VirtualWorld } from './world.ts';
 import { planPhones, runPhones } from './tabs/phones.ts';
 import { planFamilies, runFamilies } from './families.ts';
 import { planLessons, runLessons } from './lessons.ts';
+import { planSignUps, runSignUps } from './sign-ups.ts';
 import type { Outcome } from '../checker.ts';
 
 export async function runYear(plan: YearPlan): Promise<Story> {
@@ -43,6 +44,7 @@ const acts = [
   inSteps(planPhones, runPhones),
   inSteps(planFamilies, runFamilies),
   inSteps(planLessons, runLessons),
+  inSteps(planSignUps, runSignUps),
 ];
 
 export const yearScenario: AsyncScenario = {
@@ -53,7 +55,15 @@ export const yearScenario: AsyncScenario = {
     ...fromSeeds(0, 'write', 'share', 'invite'),
     ...fromSeeds(20, ...features, 'expiries', 'canCloseChecks', 'removalChecks', 'goneChecks'),
     ...fromSeeds(20, 'thefts', 'seatChecks', 'readChecks', 'queueChecks', 'childChecks', 'changeChecks'),
-    ...fromSeeds(20, 'forecastChecks', 'wrongClocks', 'choices', 'backgroundChecks'),
+    ...fromSeeds(
+      20,
+      'forecastChecks',
+      'wrongClocks',
+      'choices',
+      'backgroundChecks',
+      'closedChecks',
+      'bookingsForOthers',
+    ),
     ...fromSeeds(
       100,
       'safeChecks',

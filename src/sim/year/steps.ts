@@ -20,6 +20,10 @@ const runsMax = 300;
 export const pick = <Item>(random: Random, items: readonly Item[]): Item =>
   items[random.below(items.length)] as Item;
 
+/** Each key as often as its weight says, for `pick`. */
+export const weighted = <Kind extends string>(weights: Record<Kind, number>): Kind[] =>
+  (Object.keys(weights) as Kind[]).flatMap(kind => Array<Kind>(weights[kind]).fill(kind));
+
 /** Runs an act, which fills in `counts` and `story`. */
 export async function storyOf(
   world: VirtualWorld,

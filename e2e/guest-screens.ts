@@ -1,0 +1,79 @@
+/** Members and guests, as the tests of guest links drive them. With PEERLOOM_SHOTS=DIR each screen is saved there. */
+import { join } from 'node:path';
+import type { Browser, Page } from '@playwright/test';
+import { takeLink } from './access-screens.ts';
+import { axeSource, faultsOf } from './axe.ts';
+import { Booker } from './booking.ts';
+import { expect } from './test.ts';
+import { Writer } from './writer.ts';
+
+const berlin = { timezoneId: 'Europe/Berlin', reducedMotion: 'reduce' } as const;
+export const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+export const main = (page: Page) => page.getByRole('main');
+
+export async function look(page: Page, name: string): Promise<void> {
+  if (await page.evaluate(() => !('axe' in globalThis))) await page.evaluate(axeSource);
+  expect.soft(await faultsOf(page, name)).toEqual([]);
+  const folder = process.env.PEERLOOM_SHOTS;
+  if (folder === undefined) return;
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme });
+    await page.screenshot({ path: join(folder, `${name}-${colorScheme}.png`), animations: 'disabled' });
+  }
+}
+export async function member(browser: Browser, url: string, name: string): Promise<Booker> {
+  const context = await browser.newContext({ ...berlin, permissions: ['clipboard-read', 'clipboard-write'] });
+  return new Booker(await Writer.open(context, url, name), name);
+}
+export async function phone(
+  browser: Browser,
+  link: string,
+  locale = 'en-GB',
+  colorScheme: 'light' | 'dark' = 'light',
+): Promise<Page> {
+  const context = await browser.newContext({
+    ...berlin,
+    locale,
+    colorScheme,
+    viewport: { width: 375, height: 800 },
+    isMobile: true,
+    hasTouch: true,
+    permissions: ['clipboard-read', 'clipboard-write'],
+  });
+  const page = await context.newPage();
+  await page.goto(link);
+  return page;
+}
+export async function ask(guest: Page, name: string, slot: string, reply?: string): Promise<void> {
+  await guest.locator('#name').fill(name);
+  await button(guest, new RegExp(`: ${slot}`)).tap();
+  if (reply !== undefined) {
+    await guest.locator('#reply').fill(reply);
+    await guest.keyboard.press('Enter');
+  }
+  await expect(main(guest)).toContainText(/Sent\.|Confirmed\.|Gesendet\.|Envoyé\./);
+}
+/** Reloads until it says so: a page that waits for nothing looks only once a minute. */
+export const comesToSay = (guest: Page, text: string) =>
+  expect(async () => {
+    await guest.reload();
+    await expect(main(guest)).toContainText(text, { timeout: 3000 });
+  }).toPass({ timeout: 60_000 });
+
+export async function choose(page: Page, menu: string | RegExp, item: string): Promise<void> {
+  await button(page, menu).click();
+  await page.getByRole('menuitem', { name: item }).click();
+}
+export async function makeLink(page: Page, title: string, showsNames = false): Promise<string> {
+  await choose(page, `${title}: more`, 'Guest link…');
+  if (showsNames) await page.getByLabel('Show everyone’s names').check();
+  await button(page, 'Make a guest link').click();
+  await expect(page.getByRole('dialog')).toContainText('Guests see the latest version');
+  const link = await page.getByRole('textbox', { name: 'Guest link' }).inputValue();
+  await page.keyboard.press('Escape');
+  return link;
+}
+export async function invitationOf({ page, writer }: Booker): Promise<string> {
+  await button(page, 'Share').click();
+  return takeLink(writer);
+}

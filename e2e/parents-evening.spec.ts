@@ -57,7 +57,7 @@ test('four teachers, a family, a caller, a cancellation, a moved time, and a pag
   ];
   expect(presses.length).toBeLessThanOrEqual(15);
   for (const press of presses) await press();
-  await expect(dialog(ana)).toContainText(/Set up a recovery code.*Copied\./s);
+  await expect(dialog(ana)).toContainText(/Copied\..*Set up a recovery code/s);
   const link = await ana.evaluate(() => navigator.clipboard.readText());
   await look(ana, 'evening-link');
   await ana.keyboard.press('Escape');
@@ -78,7 +78,7 @@ test('four teachers, a family, a caller, a cancellation, a moved time, and a pag
   await button(dad, 'Answer for someone else').tap();
   await dad.getByLabel('Your name').fill('Tom');
   await time(dad, 'Mx Tran', '16:00').tap();
-  await expect(dialog(dad)).toContainText('Mia already has a place at that time');
+  await expect(dialog(dad)).toContainText('Mia has already asked for a place at that time');
   await look(dad, 'evening-clash');
   await button(dad, 'Back').tap();
   await book(dad, 'Mx Tran', '16:10');
@@ -213,6 +213,7 @@ test('a tab that shows another space confirms a guest, and marks the space @rest
   await page.getByRole('link', { name: 'Spaces' }).first().click();
   await page.getByText('New space', { exact: true }).click();
   const club = page.locator('ws-other-spaces').getByRole('link').first();
+  await expect(club).toBeVisible();
   // After the first visit, only the inbox changes.
   await expect
     .poll(() =>

@@ -158,19 +158,23 @@ class WsGuestLink extends LitElement {
       <p>${about}</p>
       <p><small>${limits}</small></p>
       ${links.length === 0 ? this.#offer(guests.length > 0) : links.map(link => this.#link(link))}
-      ${this.offersCode && links.length > 0 ? this.#codeOffer() : nothing}
       ${hasRequests(document) && links.length > 0 ? html`<ws-notify-switch for-push></ws-notify-switch>` : nothing}
       <p role="status">${isEnding ? words.ending : this.remark}</p>
       <p role="alert">${this.problem}</p>
+      ${this.offersCode && links.length > 0 ? this.#codeOffer() : nothing}
       ${guests.length === 0 ? nothing : this.#answers(guests)}
     </dialog>`;
   }
 
   #codeOffer(): TemplateResult {
     const { title, about, yes } = words.recovery;
+    const open = (): void => {
+      this.dialog.close();
+      location.hash = settingsHref;
+    };
     return html`<h3>${title}</h3>
       <p>${about}</p>
-      <p><a class="button" href=${settingsHref} @click=${() => this.dialog.close()}>${yes}</a></p>`;
+      <p>${button(yes, open)}</p>`;
   }
 
   #offer(hasGuests: boolean): TemplateResult {

@@ -13,6 +13,10 @@ import { isComing, slotOf } from './slots.ts';
 import { stateLine } from './state-line.ts';
 import { words } from './words.ts';
 
+/** It comes first, so that it is on the first screen. */
+const isChanged = ({ was, shownAs, state }: ShownRequest): boolean =>
+  (was ?? shownAs) !== undefined || ['taken', 'refused', 'cancelled', 'conflict'].includes(state);
+
 export function requestState(view: View, person: GuestPerson, request: ShownRequest): TemplateResult {
   const forecast = forecastOf(view, person, request);
   const seat = request.place > 0 ? `${words.seat} ${String(request.place)}: ` : '';
@@ -34,7 +38,11 @@ export function ownBookings(
           ? isComing(slot) || (stands(request) && request.state !== 'confirmed')
           : request.state !== 'cancelling',
       )
-      .sort((a, b) => (a.slot?.when?.startMs ?? 0) - (b.slot?.when?.startMs ?? 0));
+      .sort(
+        (a, b) =>
+          Number(isChanged(b.request)) - Number(isChanged(a.request)) ||
+          (a.slot?.when?.startMs ?? 0) - (b.slot?.when?.startMs ?? 0),
+      );
   const line = (
     person: GuestPerson,
     { request, slot }: ReturnType<typeof shownOf>[number],
@@ -56,7 +64,9 @@ export function ownBookings(
       </div>
     </li>`;
   };
-  const people = client.people.filter(person => shownOf(person).length > 0);
+  const people = client.people
+    .filter(person => shownOf(person).length > 0)
+    .sort((a, b) => Number(b.requests.some(isChanged)) - Number(a.requests.some(isChanged)));
   if (people.length === 0) return nothing;
   const isWaiting = people.some(({ requests }) =>
     requests.some(({ state }) => state === 'sent' || state === 'received'),

@@ -35,19 +35,16 @@ function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): [
 const labelOf = ({ isOwn }: Offer): string => (isOwn ? words.bookMore : words.book);
 const namesOf = ({ names }: Slot): TemplateResult[] => names.map(name => html` · <bdi>${name}</bdi>`);
 
-function timeButton(offer: Offer, showsLabel: boolean): TemplateResult {
+function timeButton(offer: Offer): TemplateResult {
   const { slot, isOwn, status, isContested, book } = offer;
   const look = `time ${isOwn ? 'mine' : isContested ? 'contested' : ''}`;
-  const content = html`${showsLabel && slot.label ? html`<bdi>${slot.label}</bdi>` : nothing}
-    <span>${hoursOf(slot)}</span> <small id="s${slot.id}">${status}${namesOf(slot)}</small>`;
+  const hours = hoursOf(slot);
+  const content = html`<span>${hours}</span> <small>${status}${namesOf(slot)}</small>`;
+  const title = titleOf(slot);
+  // Voice control needs all of the visible text in the name.
+  const name = [title, title.endsWith(hours) ? '' : hours, status, ...slot.names].filter(Boolean).join(', ');
   return book
-    ? html`<button
-        type="button"
-        class=${look}
-        aria-label="${labelOf(offer)}: ${titleOf(slot)}"
-        aria-describedby="s${slot.id}"
-        @click=${book}
-      >
+    ? html`<button type="button" class=${look} aria-label="${labelOf(offer)}: ${name}" @click=${book}>
         ${content}
       </button>`
     : html`<div class=${look}>${content}</div>`;
@@ -63,7 +60,10 @@ function timesOf(offers: readonly Offer[]): TemplateResult[] {
       ${repeat(
         some,
         ({ slot }) => slot.id,
-        offer => timeButton(offer, showsLabels),
+        offer =>
+          showsLabels && offer.slot.label !== ''
+            ? html`<div class="named"><bdi>${offer.slot.label}</bdi>${timeButton(offer)}</div>`
+            : timeButton(offer),
       )}
     </div>`;
   const named = byName.map(([name, some]) => ({ name, days: byDay(some) }));

@@ -64,7 +64,7 @@ export const de: typeof en = {
   bookAnyway: 'Trotzdem buchen',
   replyHelp: 'Freiwillig. Nur das Orga-Team sieht das.',
   replyTooLong: 'Deine Antworten sind zusammen zu lang. Bitte kürze diese.',
-  clash: (name, title) => `${name} hat zu dieser Zeit schon einen Platz: ${title}.`,
+  clash: (name, title) => `${name} hat zu dieser Zeit schon einen Platz angefragt: ${title}.`,
   before: was => `Vorher: ${was}.`,
   cancelling: { question: 'Diese Buchung stornieren?', no: 'Behalten', yes: 'Buchung stornieren' },
   forecast: {

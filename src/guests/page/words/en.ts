@@ -61,7 +61,8 @@ export const en = {
   bookAnyway: 'Book anyway',
   replyHelp: 'Optional. Only the organisers see this.',
   replyTooLong: 'Your replies together are too long. Please shorten this one.',
-  clash: (name: string, title: string): string => `${name} already has a place at that time: ${title}.`,
+  clash: (name: string, title: string): string =>
+    `${name} has already asked for a place at that time: ${title}.`,
   before: (was: string): string => `Before: ${was}.`,
   cancelling: { question: 'Cancel this booking?', no: 'Keep it', yes: 'Cancel booking' },
   forecast: {

@@ -64,7 +64,7 @@ export const es: typeof en = {
   bookAnyway: 'Reservar igualmente',
   replyHelp: 'Opcional. Solo lo ve la organización.',
   replyTooLong: 'Tus respuestas son demasiado largas en total. Acorta esta.',
-  clash: (name, title) => `${name} ya tiene una plaza a esa hora: ${title}.`,
+  clash: (name, title) => `${name} ya ha pedido una plaza a esa hora: ${title}.`,
   before: was => `Antes: ${was}.`,
   cancelling: { question: '¿Cancelar esta reserva?', no: 'Mantenerla', yes: 'Cancelar la reserva' },
   forecast: {

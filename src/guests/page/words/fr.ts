@@ -65,7 +65,7 @@ export const fr: typeof en = {
   bookAnyway: 'Réserver quand même',
   replyHelp: 'Facultatif. Seuls les organisateurs le voient.',
   replyTooLong: 'Vos réponses sont trop longues au total. Raccourcissez celle-ci.',
-  clash: (name, title) => `${name} a déjà une place à cette heure : ${title}.`,
+  clash: (name, title) => `${name} a déjà demandé une place à cette heure : ${title}.`,
   before: was => `Avant : ${was}.`,
   cancelling: { question: 'Annuler cette réservation ?', no: 'La garder', yes: 'Annuler la réservation' },
   forecast: {

@@ -17,7 +17,7 @@ import {
 import { repliesFor } from './question-replies.ts';
 import { RequestQueue } from './queue.ts';
 import { fitsInbox, openAnswer, sealAnswer, sealingSecretOf } from './sealed-answer.ts';
-import { isClosed, marksOf, openView, receiptKeyOf, type View } from './view.ts';
+import { isClosed, labelIn, marksOf, openView, receiptKeyOf, type View } from './view.ts';
 
 export interface GuestPorts extends Tools {
   readonly host: Host;
@@ -178,6 +178,8 @@ export class GuestClient {
       if (answer === undefined || view === undefined || view.content.kind === 'paused') return false;
       this.#loadPeople(view, person);
       person.remember(answer);
+      const added = answer.requests.find(({ since }) => since === revision);
+      if (added) person.rememberLabel(revision, labelIn(shown, added.item) ?? '');
       await this.#attempt(() => this.#send(view, person));
       return true;
     });

@@ -1,5 +1,6 @@
 /** One of the people for whom a browser answers: their keys, their answer, and how far it has come. */
 import { toHex } from '../base/bytes.ts';
+import { plainLine } from '../base/plain-line.ts';
 import {
   blankAnswer,
   parseAnswer,
@@ -11,7 +12,14 @@ import {
 import { derive, type LinkKeys, type Tools } from './keys.ts';
 import { repliesFor } from './question-replies.ts';
 import { guestIdOf } from './sealed-answer.ts';
-import { receiptKeyOf, type Receipt, type ReceivedRequest, type RequestState, type View } from './view.ts';
+import {
+  labelIn,
+  receiptKeyOf,
+  type Receipt,
+  type ReceivedRequest,
+  type RequestState,
+  type View,
+} from './view.ts';
 
 /** Shared by the tabs of a browser. */
 export interface GuestStorage {
@@ -108,7 +116,19 @@ export class GuestPerson {
           ...one,
           state: isIn(this.sent?.answer.requests ?? [], one) ? 'sent' : 'unsent',
         })),
-    ];
+    ].map(one => this.#withFormerLabel(one));
+  }
+
+  /** A writer knows what a guest saw only while it has that view, so the browser remembers it too (GUEST16). */
+  rememberLabel(since: number, label: string): void {
+    this.#write(`label ${String(since)} `, plainLine(label));
+  }
+  #withFormerLabel(request: ShownRequest): ShownRequest {
+    const seen = request.was === undefined ? this.#read(`label ${String(request.since)} `) : '';
+    const label = labelIn(this.#view(), request.shownAs ?? request.item);
+    return seen === '' || label === undefined || plainLine(label) === seen
+      ? request
+      : { ...request, was: seen };
   }
 
   /** As this browser has stored it. */

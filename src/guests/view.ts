@@ -110,6 +110,9 @@ export interface View {
 /** No answer can change. A closed sheet still takes cancellations. */
 export const isClosed = ({ content }: View): boolean => content.kind === 'poll' && content.isClosed;
 
+export const labelIn = (view: View | undefined, slot: string): string | undefined =>
+  view?.content.kind === 'sheet' ? view.content.items.find(({ id }) => id === slot)?.label : undefined;
+
 /** The receipt that lists members' undecided requests. Versions before 1.3 count it, and do not publish it. */
 export const membersReceiptKey = 'members';
 export const receiptKeyOf = (guestId: string): string => guestId.slice(-14);

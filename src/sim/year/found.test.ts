@@ -48,6 +48,7 @@ test.each([
   ['[GUEST15] a guest changes an answer while the inbox is being fetched', 2_048_170_758],
   ['[GUEST16] a guest books under a new title just after it is published', 60_401],
   ['[GUEST16] a guest books before and after a new title is published, within one intake', 883_105],
+  ['[GUEST16] the organiser leaves just after publishing a new title', 71_000],
 ])('%s', { tags: 'rest' }, async (_, seed) => {
   expect((await runFamilies(planFamilies(String(seed)))).violation).toBeUndefined();
 });

@@ -326,8 +326,9 @@ export const styles = css`
     gap: 12px;
     margin: 8px 0;
   }
-  .handover button {
+  :is(.handover, .take-over) button {
     flex: none;
+    color: var(--ink);
   }
   .take-over {
     display: flex;

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
-import type { DeviceId, DocumentId } from '../../base/ids.ts';
+import { guestIdPrefix, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import { addBookable, addWish, readBookings } from '../../bookings/booking-sheet.ts';
+import { reconcile } from '../../guests/members/intake.ts';
+import { itemOf } from '../../guests/members/items.ts';
+import { addGuestLink } from '../../guests/members/links.ts';
+import { markRemoved, storeAnswer } from '../../guests/members/records.ts';
 import { handleOf, mentionsOf } from '../../ui/mentions.ts';
 import { beginThread, reply } from '../comments/comments.ts';
 import { addCard, addColumn, assign, boardTree, readBoard } from '../../workspace/model/board.ts';
@@ -11,6 +15,7 @@ import { Directory } from '../../workspace/model/people.ts';
 import { selfOf } from '../people/directory.ts';
 import type { PlainSession } from '../testing/plain-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
+import { guestSentence } from './guest-bookings.ts';
 import { News } from './news.ts';
 
 const [boardId, pageId, pollId, sheetId] = ['a', 'b', 'd', 'e'].map(digit => digit.repeat(32)) as [
@@ -129,4 +134,40 @@ test('a mention reaches one person, and no namesake', () => {
     all.filter(({ name, deviceId }) => mentionsOf(name, text, people, deviceId).length > 0);
   for (const person of all) expect(reached(`@${handleOf(person, all)} please`)).toEqual([person]);
   expect(['@Sam pay', '@bo pay', '@everyone'].map(reached)).toEqual([[], [all[6]], all]);
+});
+
+test('news says which slot a guest asked for, changed and cancelled, and forgets a removed guest', () => {
+  const { bo, news, found } = club();
+  const id = guestIdPrefix.padEnd(32, '1') as DeviceId;
+  const sheet = bo.valuesOf(sheetId);
+  const { document } = sheet;
+  bo.catalogue.transact(catalogue => {
+    addDocument(catalogue, sheetId, 'bookings', 'Shifts');
+    const link = { id: 'f'.repeat(64), documentId: sheetId, showsNames: false, lockMark: '' };
+    addGuestLink(catalogue, { ...link, ending: new Uint8Array(), secret: undefined, endedMs: 1 });
+  });
+  for (const title of ['Grill', 'Cakes'])
+    sheet.transact(() => addBookable(document, { title, kind: 'slot', places: 1 }));
+  const items = readBookings(document, sheetId).bookables.map(slot => itemOf(slot).id);
+  for (const revision of [1, 2, 3]) {
+    const requests = items.slice(revision - 1, revision).map(item => ({ item, place: 0, since: revision }));
+    const answer = { revision, name: 'Pia', replies: {}, requests };
+    sheet.transact(() => storeAnswer(document, { id, answer, hash: '' }, { receivedMs: revision }));
+    reconcile({
+      kind: 'bookings',
+      documentId: sheetId,
+      document,
+      transact: edit => sheet.transact(edit),
+      decisions: bo.group,
+      nowMs: 1,
+    });
+    found();
+  }
+  expect(news.entries.map(entry => [guestSentence(bo, entry), entry.text])).toEqual([
+    ['Pia (guest) asked for a place', 'Grill'],
+    ['Pia (guest) changed a booking', 'Grill → Cakes'],
+    ['Pia (guest) cancelled', 'Cakes'],
+  ]);
+  sheet.transact(() => markRemoved(document, id));
+  expect(found()).toEqual([]);
 });

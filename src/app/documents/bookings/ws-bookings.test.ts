@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import type { DeviceId, DocumentId } from '../../../base/ids.ts';
+import { closingKey, closingValue } from '../../../bookings/sign-up.ts';
 import type { GroupView } from '../../../replica/group/view.ts';
 import { addBookable, addWish, readBookings } from '../../../bookings/booking-sheet.ts';
 import { datedTitle } from '../../../ui/time-span.ts';
@@ -12,6 +13,7 @@ import { PlainSession } from '../../testing/plain-session.ts';
 import { device } from '../../testing/plain-status.ts';
 import { screenForEach } from '../../testing/screen.ts';
 import { WsMenu } from '../../../ui/ws-menu.ts';
+import { asPaper } from './content.ts';
 
 const sheetId = 'e'.repeat(32) as DocumentId;
 let session: PlainSession;
@@ -395,4 +397,29 @@ test('a request that was never decided stays in sight after its date', async () 
   session.group.wishes.set(name, { type: 'taken' });
   session.group.show(view(2));
   await expect.element(page.getByText('Past (1)')).toBeVisible();
+});
+
+test('[BOOK6] [GUEST21] a closed sheet marks a late request, and takes a caller’s booking, which can be undone', async () => {
+  const values = session.valuesOf(sheetId);
+  values.transact(document => {
+    document.root.set('question', 'What for?');
+    document.root.set(closingKey, closingValue(document, 1));
+  });
+  wishOf(device(1), 'Bo', 2, 1, 1);
+  open();
+  await expect.element(page.getByRole('button', { name: 'Book Saturday 10:00' })).toBeDisabled();
+  await page.getByRole('button', { name: 'Saturday 10:00: more' }).click();
+  await page.getByRole('menuitem', { name: 'Book for someone…' }).click();
+  await page.getByLabelText('Their name').fill('Leo');
+  await page.getByLabelText('What for?').fill('<b>Rowing</b>');
+  await userEvent.keyboard('{Enter}');
+  await expect.element(page.getByText('Leo (guest): “<b>Rowing</b>”')).toBeVisible();
+  await expect.element(page.getByText(/^Late:/)).toHaveTextContent('Bo');
+  expect(
+    asPaper(session, sheetId, 'Boats', 'name')
+      .split(/^# /m)
+      .filter(one => one.includes('Leo')),
+  ).toEqual([expect.stringMatching(/^Saturday 10/)]);
+  await userEvent.keyboard('{Control>}z{/Control}');
+  await expect.element(page.getByText(/Rowing/)).not.toBeInTheDocument();
 });

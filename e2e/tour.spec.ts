@@ -90,6 +90,9 @@ test('each step of the README’s tour gives what it says @slow', async ({ brows
     await expect.poll(async () => (await outcomes()).sort().join()).toMatch(/^Confirmed.*,Taken by/);
   });
 
-  // lan.spec.ts runs the last step, from another network namespace.
-  expect(steps).toEqual([expect.stringContaining('`npm start -- --lan`')]);
+  // who-confirms.spec.ts runs the election, and lan.spec.ts the last step, from another network namespace.
+  expect(steps).toEqual([
+    expect.stringContaining('**Who confirms…**'),
+    expect.stringContaining('`npm start -- --lan`'),
+  ]);
 });

@@ -2,6 +2,7 @@
  * Keeps one copy, and tells the person who runs it what happens: each line says what is the case
  * and what to do.
  */
+import { questionDeadlineMs } from '../src/net/webrtc/server-round-trips.ts';
 import type { AlwaysOnOptions } from './always-on.ts';
 import { StoreBusy } from '../src/space/process/level-store.ts';
 import { faultOf, type ServerFault } from '../src/net/webrtc/server-check.ts';
@@ -30,7 +31,6 @@ const faults: Readonly<Partial<Record<ServerFault, string>>> = {
   'no-server': 'isn’t there: something else answers at that address.',
   full: 'has reached a limit, in all or for this address.',
 };
-const faultWithinMs = 5000;
 
 /** A name that somebody gave themselves: it must not end the line or steer a terminal. */
 const quoted = (name: string): string => `"${plainLine(name.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' '))}"`;
@@ -109,7 +109,7 @@ function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, wa
         `The server at ${signalingUrls.join(' or ')} doesn’t answer, so new people can’t find this copy. Trying again.`,
       );
       for (const url of signalingUrls)
-        void faultOf(url, undefined, AbortSignal.timeout(faultWithinMs)).then(fault => {
+        void faultOf(url, undefined, AbortSignal.timeout(questionDeadlineMs([url]))).then(fault => {
           if (faults[fault] !== undefined) warn(`The server at ${url} ${faults[fault]}`);
         });
       break;

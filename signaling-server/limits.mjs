@@ -89,17 +89,21 @@ const limits = {
   /** What may wait for a receiver that does not read: sixteen of the longest signals. */
   bufferedBytes: 1024 * 1024,
 
-  /** A peer that connects wants to join: it sends its first message as the socket opens. */
-  joinMs: 5_000,
+  /**
+   * A peer that connects wants to join: it sends its first message as the socket opens. The server cannot
+   * trust a stranger's round trips, so this is fixed at three of the slowest line's (NET171).
+   */
+  joinMs: 15_000,
   /** Home routers forget a quiet connection after 30 to 60 s; this is less. */
   pingEveryMs: 20_000,
-  /**
-   * From the first instant of a connection to the end of its headers: a slow phone needs one of
-   * these seconds.
-   */
-  headersMs: 5_000,
-  /** To the end of the body, which only a request to a mailbox has. */
-  requestMs: 10_000,
+  /** The same for the TLS handshake, and from there to the end of the headers. */
+  headersMs: 15_000,
+  /** To the end of the body. TCP's slow start takes seven round trips for the largest. */
+  requestMs: 60_000,
+  /** Between two requests of a browser: two round trips of the slowest line. */
+  keepAliveMs: 10_000,
+  /** The same with `--trusted-hops`. The proxy must close first, or it may answer 502. Caddy does after two minutes. */
+  proxyKeepAliveMs: 130_000,
   /** A connection that moves no byte: somebody was reading a file, and has stopped. */
   idleMs: 30_000,
   /** How long a server that was told to stop waits for its peers to go. */

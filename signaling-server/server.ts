@@ -233,9 +233,10 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     // Checked once a second; with Node's own half a minute, a half-open socket would live that
     // long.
     connectionsCheckingInterval: Math.min(1000, limits.headersMs),
-    headersTimeout: limits.headersMs,
+    // Node refuses to start if this is the longer one.
+    headersTimeout: Math.min(limits.headersMs, limits.requestMs),
     requestTimeout: limits.requestMs,
-    keepAliveTimeout: limits.headersMs,
+    keepAliveTimeout: trustedHops > 0 ? limits.proxyKeepAliveMs : limits.keepAliveMs,
   };
   const http = createHttpServer(timeouts, onRequest);
   const secure = options.tls && addTls(http, options.tls, limits.headersMs);

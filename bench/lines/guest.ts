@@ -87,6 +87,39 @@ export class Guest {
     return (await this.#exchangeWords()) - backMs;
   }
 
+  /** Resolves once the app loads without the server. */
+  async cacheApp(): Promise<void> {
+    await this.device.until(`navigator.serviceWorker.ready.then(({ active }) => new Promise(resolve => {
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = ({ data }) => resolve(data);
+      active.postMessage({ type: 'fill' }, [port2]);
+    }))`);
+  }
+
+  /** Opens the space again on another line. Returns how soon after the navigation edits flow. */
+  async reopen(roundTripMs: number): Promise<number> {
+    const { page } = this.device;
+    const url = page.url();
+    await page.goto('about:blank');
+    await this.#room.member.until('[...peerloom.session.replica.links].length === 0');
+    this.#room.line.setRoundTripMs(roundTripMs);
+    const beganMs = Date.now();
+    await page.goto(url, { waitUntil: 'commit' });
+    await this.device.whenShown('w');
+    return (await this.#exchangeWords()) - beganMs;
+  }
+
+  /** Both type for this long. Returns how often the member has lost the link; a direct one may replace a relayed one. */
+  async countDrops(forMs: number): Promise<number> {
+    const { page } = this.#room.member;
+    await page.evaluate(`{
+      const reasons = (globalThis.dropReasons = []);
+      void peerloom.session.mesh.subscribe(({ type, reason }) => type === 'link-down' && reasons.push(reason));
+    }`);
+    for (const endMs = Date.now() + forMs; Date.now() < endMs; await wait(5000)) await this.#exchangeWords();
+    return (await page.evaluate<string[]>('dropReasons')).filter(reason => reason !== 'direct').length;
+  }
+
   async leave(): Promise<void> {
     await this.#check();
     await this.device.page.close();

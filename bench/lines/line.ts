@@ -56,17 +56,25 @@ class Direction {
 
 export class Line {
   blocksUdp = false;
-  readonly #speed: LineSpeed;
+  /** Both directions share it. */
+  readonly #speed: { roundTripMs: number; readonly bitsPerSecond: number };
   readonly #toward: Readonly<Record<Side, Direction>>;
   readonly #closers: (() => void)[] = [];
+  readonly #sockets: Socket[] = [];
   /** By the port that each stands for. */
   readonly #udpProxies = new Map<number, Promise<UdpSocket>>();
   /** Identifies the device's present address; undefined while it has none. */
   #address: symbol | undefined = Symbol();
 
   constructor(speed: LineSpeed) {
-    this.#speed = speed;
-    this.#toward = { near: new Direction(speed), far: new Direction(speed) };
+    this.#speed = { ...speed };
+    this.#toward = { near: new Direction(this.#speed), far: new Direction(this.#speed) };
+  }
+
+  /** Also closes the TCP connections, so that none is reused without paying for its setup. */
+  setRoundTripMs(ms: number): void {
+    this.#speed.roundTripMs = ms;
+    for (const socket of this.#sockets.splice(0)) socket.destroy();
   }
 
   /** With headers. */
@@ -86,6 +94,7 @@ export class Line {
 
   close(): void {
     this.disconnect();
+    for (const socket of this.#sockets.splice(0)) socket.destroy();
     for (const close of this.#closers.splice(0)) close();
   }
 
@@ -139,7 +148,7 @@ export class Line {
   }
 
   #own(socket: Socket): Socket {
-    this.#closers.push(() => socket.destroy());
+    this.#sockets.push(socket);
     // A browser resets its connections when a profile closes. `#pipe` passes the end on.
     return socket.on('error', () => socket.destroy());
   }

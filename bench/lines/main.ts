@@ -34,7 +34,8 @@ const { values } = parseArgs({
     runs: { type: 'string', default: '5' },
     keys: { type: 'string', default: '5000' },
     history: { type: 'string', default: '40000' },
-    only: { type: 'string', default: 'join,network,signatures' },
+    only: { type: 'string', default: 'join,network,signatures,slow' },
+    stay: { type: 'string', default: '300' },
     checkout: { type: 'string' },
   },
 });
@@ -120,6 +121,30 @@ async function measureSignatures(setting: Setting, guests: Browser): Promise<voi
   await guest.leave();
 }
 
+/** With the app loaded, and without a mailbox. Which side dials is chance. */
+async function measureSlowLines(setting: Setting, guests: Browser, runs: number): Promise<void> {
+  const room = await peerloomRoom(setting, keysFor('keys'), { hasMailbox: false });
+  room.line.setRoundTripMs(0);
+  const guest = await Guest.join(guests, room);
+  await guest.cacheApp();
+  for (const seconds of [2, 5])
+    for (const blocksUdp of [true, false]) {
+      const subject = `round trips of ${seconds} s${blocksUdp ? ', no UDP' : ''}`;
+      room.line.blocksUdp = blocksUdp;
+      for (let run = 1; run <= runs; run++) {
+        const ms = await guest.reopen(1000 * seconds);
+        samples.add({ subject, measure: 'edits flow', library: 'peerloom', unit: 'ms' }, ms);
+        say(`${run}/${runs} ${subject}: ${ms}`);
+      }
+    }
+  const drops = await guest.countDrops(1000 * wholeOption('stay', values.stay));
+  samples.add(
+    { subject: 'round trips of 5 s', measure: 'links lost', library: 'peerloom', unit: 'count' },
+    drops,
+  );
+  await guest.leave();
+}
+
 function targets() {
   const ours = (subject: string, measure: string) => samples.row(subject, measure, 'peerloom');
   const theirs = (measure: string) => samples.row('invitation', measure, 'y-webrtc');
@@ -136,6 +161,9 @@ function targets() {
     ),
     limitOf(ours('Wi-Fi to mobile', 'edits flow'), 4000),
     limitOf(ours('waking', 'edits flow'), 4000),
+    limitOf(ours('round trips of 2 s', 'edits flow'), 35_000),
+    limitOf(ours('round trips of 5 s', 'edits flow'), 90_000),
+    limitOf(ours('round trips of 5 s', 'links lost'), 0),
   ].filter(target => target !== undefined);
 }
 
@@ -143,6 +171,7 @@ const parts = new Map([
   ['join', measureJoining],
   ['network', measureNetwork],
   ['signatures', measureSignatures],
+  ['slow', measureSlowLines],
 ]);
 
 async function main(): Promise<void> {

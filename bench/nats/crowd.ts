@@ -9,9 +9,10 @@
 import { randomInt } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import { WebSocket } from 'ws';
-import { backoffMs } from '../../src/net/dialer.ts';
+import { backoffMs, jitteredMs } from '../../src/base/backoff.ts';
 import { joinOf } from '../../src/net/join.ts';
 import { encodeClientMessage, type ServerMessage } from '../../src/net/signaling.ts';
+import { reconnectBackoff } from '../../src/net/webrtc/signaling-client.ts';
 
 const socketsPerAddress = 128;
 const dialsPerTurn = 50;
@@ -99,7 +100,10 @@ export class Crowd {
     socket.on('close', () => {
       clearTimeout(timer);
       peer.seesPartner = false;
-      setTimeout(() => this.#due.push(peer), backoffMs({ below: randomInt }, ++peer.failures, 250, 3000));
+      setTimeout(
+        () => this.#due.push(peer),
+        jitteredMs({ below: randomInt }, backoffMs(reconnectBackoff, ++peer.failures)),
+      );
     });
   }
 }

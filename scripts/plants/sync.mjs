@@ -122,7 +122,7 @@ export const plants = [
     'a request that nobody answers is waited for for ever',
     'src/replica/peers/requests.ts',
     [
-      'if (this.#request === undefined || nowMs - this.#request.touchedMs <= requestTimeoutMs) return;',
+      'if (this.#request === undefined || nowMs - this.#request.touchedMs <= this.#timeoutMs) return;',
       'if (nowMs >= 0) return;',
     ],
   ),

@@ -73,11 +73,6 @@ export const controlBufferedBytesMax = 64 * 1024;
  * One message of the handshake. A hello has some hundred bytes, and nobody has proven anything yet.
  */
 export const handshakeBytesMax = 1024;
-/**
- * The time from an open channel to both proofs: three half round trips and two signatures, which
- * take some seconds on the slowest path.
- */
-export const handshakeTimeoutMs = 5_000;
 /** How many versions a hello may offer. */
 export const linkVersionsMax = 8;
 /** The greatest number of a tab's slot that a certificate or a hello can name. */

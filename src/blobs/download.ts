@@ -1,4 +1,5 @@
 /** One file that is being fetched: which slices were asked for, which have come, and from whom. */
+import { backoffMs } from '../base/backoff.ts';
 import type { DeviceId } from '../base/ids.ts';
 import type { LinkId } from '../net/transport.ts';
 import { hasPiece, type CopyRecord, type FileId } from '../storage/file-store.ts';
@@ -26,7 +27,7 @@ interface OpenPiece {
 /** Pieces that are arriving or being stored: what a crash loses, and what a slow disk holds up. */
 const openPiecesMax = 4;
 const silenceMs = 2000;
-const backoffMs = { first: 500, max: 16_000 };
+const retryBackoff = { firstMs: 500, maxMs: 16_000 };
 
 export class Download {
   want: Want;
@@ -62,13 +63,16 @@ export class Download {
   /** The timeout doubles with each failure, so that a very slow line still gets through. */
   get isSilent(): boolean {
     const failures = this.#failures.get(this.source ?? '')?.count ?? 0;
-    return this.asked > 0 && this.#context.nowMs() - this.heardMs > silenceMs * 2 ** Math.min(failures, 3);
+    return (
+      this.asked > 0 &&
+      this.#context.nowMs() - this.heardMs > backoffMs({ firstMs: silenceMs, maxMs: 8 * silenceMs }, failures)
+    );
   }
 
   fail(link: LinkId): void {
     const count = this.#failures.get(link)?.count ?? 0;
     const peer = this.#context.peers.get(link);
-    const untilMs = this.#context.nowMs() + Math.min(backoffMs.max, backoffMs.first * 2 ** count);
+    const untilMs = this.#context.nowMs() + backoffMs(retryBackoff, count);
     this.#failures.set(link, {
       count: count + 1,
       untilMs,

@@ -3,6 +3,7 @@
  * log says which files exist (`setList`); this node moves and keeps their bytes.
  */
 import { assertNever } from '../base/assert.ts';
+import { backoffMs } from '../base/backoff.ts';
 import type { DeviceId } from '../base/ids.ts';
 import type { LinkId } from '../net/transport.ts';
 import type { CopyRecord, FileId, UpdateResult } from '../storage/file-store.ts';
@@ -18,7 +19,7 @@ import { Releases, type ReleaseOutcome } from './releases.ts';
 import { Uploads } from './uploads.ts';
 
 const planEveryMs = 2000;
-const helloMs = { first: 500, max: 8000 };
+const helloBackoff = { firstMs: 500, maxMs: 8000 };
 
 export class FileNode {
   readonly copies: Copies;
@@ -30,7 +31,7 @@ export class FileNode {
   #links: readonly FilePeer[] = [];
   /** Links on which a message about files has come. */
   readonly #heard = new Set<LinkId>();
-  readonly #hellos = new Map<LinkId, { readonly atMs: number; readonly waitMs: number }>();
+  readonly #hellos = new Map<LinkId, { readonly atMs: number; readonly repeats: number }>();
   #planDueMs = -Infinity;
 
   constructor(config: FileConfig, ports: FilePorts, records: readonly CopyRecord[]) {
@@ -145,9 +146,9 @@ export class FileNode {
     for (const { link, device } of this.#links) {
       if (this.#heard.has(link) || device === undefined || !this.#context.list.devices.has(device)) continue;
       const last = this.#hellos.get(link);
-      if (last !== undefined && nowMs - last.atMs < last.waitMs) continue;
-      const waitMs = last === undefined ? helloMs.first : Math.min(helloMs.max, 2 * last.waitMs);
-      this.#hellos.set(link, { atMs: nowMs, waitMs });
+      if (last !== undefined && nowMs - last.atMs < backoffMs(helloBackoff, last.repeats)) continue;
+      const repeats = last === undefined ? 0 : last.repeats + 1;
+      this.#hellos.set(link, { atMs: nowMs, repeats });
       this.#context.send(link, { type: 'hello', isReply: false });
     }
   }

@@ -3,6 +3,7 @@
  * the gap: downloads, releases of surplus copies, expiry of deleted files, and claims in the log.
  * It keeps no state that matters, so a crash at any point only delays it.
  */
+import { backoffMs } from '../base/backoff.ts';
 import type { DeviceId } from '../base/ids.ts';
 import type { CopyRecord, FileId } from '../storage/file-store.ts';
 import { isWhole } from '../storage/whole-copy.ts';
@@ -22,7 +23,7 @@ const standInAfterMs = 5000;
 const otherTabMs = 3000;
 /** A tab that was closed while dropping a copy has left it `leaving`. */
 const leavingMsMax = 300_000;
-const retryMs = { first: 5000, max: 3_600_000 };
+const retryBackoff = { firstMs: 5000, maxMs: 3_600_000 };
 /** Two copies of a browser profile disagree on their claims; they must not flood the log. */
 const republishMs = 60_000;
 const claimsPerBatch = 200;
@@ -33,7 +34,7 @@ class Retries {
 
   failed(id: FileId, nowMs: number, jitterMs = 0): void {
     const count = this.#failures.get(id)?.count ?? 0;
-    const untilMs = nowMs + jitterMs + Math.min(retryMs.max, retryMs.first * 2 ** count);
+    const untilMs = nowMs + jitterMs + backoffMs(retryBackoff, count);
     this.#failures.set(id, { count: count + 1, untilMs });
   }
   isDue(id: FileId, nowMs: number): boolean {
@@ -177,7 +178,8 @@ export class Planner {
     else if (record.state === 'held' && this.#releases.size < 4 && !this.#releases.has(id))
       this.#releases.begin(id, needed, false, ({ ok }) => {
         if (ok) this.#releaseFailures.forget(id);
-        else this.#releaseFailures.failed(id, this.#context.nowMs(), ports.random.below(retryMs.first));
+        else
+          this.#releaseFailures.failed(id, this.#context.nowMs(), ports.random.below(retryBackoff.firstMs));
       });
   }
 

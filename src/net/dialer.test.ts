@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { SeededRandom } from '../base/random.ts';
-import { backoffMaxMs, backoffMs, Dialer, dialTimeoutMs } from './dialer.ts';
+import { redialBackoff, redialMs, Dialer, dialDeadline } from './dialer.ts';
 
 const low = '1'.repeat(32);
 const high = 'f'.repeat(32);
@@ -29,18 +29,18 @@ describe('who dials whom', () => {
     dialer.present(low, 0);
     dialer.due(0);
     dialer.dialling(low, 0);
-    expect(dialer.due(dialTimeoutMs - 1)).toEqual([]);
-    expect(dialer.due(dialTimeoutMs)).toEqual([{ type: 'give-up', peer: low }]);
+    expect(dialer.due(dialDeadline.minMs - 1)).toEqual([]);
+    expect(dialer.due(dialDeadline.minMs)).toEqual([{ type: 'give-up', peer: low }]);
     dialer.opened(low);
-    expect(dialer.due(10 * dialTimeoutMs)).toEqual([]);
+    expect(dialer.due(10 * dialDeadline.minMs)).toEqual([]);
   });
 
   test('[NET43] a lost link to a peer that is still there is dialled again, later and later, within a bound', () => {
     const random = new SeededRandom(1);
     let last = 0;
     for (let failures = 0; failures < 12; failures++) {
-      const ms = backoffMs(random, failures);
-      expect(ms).toBeLessThanOrEqual(backoffMaxMs);
+      const ms = redialMs(random, failures);
+      expect(ms).toBeLessThanOrEqual(redialBackoff.maxMs);
       if (failures > 0 && failures < 5) expect(ms).toBeGreaterThan(last / 4);
       last = ms;
     }
@@ -48,7 +48,7 @@ describe('who dials whom', () => {
     dialer.opened(low);
     dialer.closed(low, true, 1000);
     expect(dialer.due(1000)).toEqual([]);
-    expect(dialer.due(1000 + backoffMaxMs)).toEqual([{ type: 'dial', peer: low }]);
+    expect(dialer.due(1000 + redialBackoff.maxMs)).toEqual([{ type: 'dial', peer: low }]);
   });
 
   test('[NET44] a peer that left is forgotten unless its link is open; a switch turned on hurries', () => {
@@ -62,4 +62,21 @@ describe('who dials whom', () => {
     dialer.hurry(1, low);
     expect(dialer.due(1)).toEqual([{ type: 'dial', peer: low }]);
   });
+});
+
+test('[NET42] an attempt’s deadline follows the answer’s round trip, and doubles after a timeout', () => {
+  const dialer = new Dialer(high, new SeededRandom(1));
+  dialer.dialling(low, 0);
+  dialer.answered(low, 2000);
+  expect(dialer.nextDueMs()).toBe(32_000);
+  for (const expectedMs of [64_000, 90_000]) {
+    dialer.timedOut(low);
+    dialer.closed(low, true, 0);
+    dialer.dialling(low, 0);
+    dialer.answered(low, 2000);
+    expect(dialer.nextDueMs()).toBe(expectedMs);
+  }
+  dialer.opened(low);
+  dialer.dialling(low, 0);
+  expect(dialer.nextDueMs()).toBe(12_000);
 });

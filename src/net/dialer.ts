@@ -10,29 +10,23 @@
  * A few peers are all dialled. In a crowd, which is more than `fullMeshMax` including ourselves,
  * only those that `wanted` asks for are dialled, and only a few times: membership chooses.
  */
+import { backoffMs, jitteredMs, type Backoff } from '../base/backoff.ts';
+import { deadlineMs, type Deadline } from '../base/deadlines.ts';
 import { fullMeshMax } from '../base/limits.ts';
 import type { Random } from '../base/ports.ts';
 import type { LinkId } from './transport.ts';
 
-/** We give up an attempt that has not opened by then: ICE takes a few seconds on a slow path. */
-export const dialTimeoutMs = 12_000;
-export const backoffFirstMs = 400;
-export const backoffMaxMs = 8_000;
+/** From the offer to a proven link. Signals, ICE, DTLS, SCTP and the handshake take about nine round trips. */
+export const dialDeadline: Deadline = { minMs: 12_000, roundTrips: 16, maxMs: 90_000 };
+export const redialBackoff: Backoff = { firstMs: 400, maxMs: 8_000 };
 /**
  * If a wanted peer in a crowd does not connect after this many tries, we stop: another one will do.
  */
 export const wantedTriesMax = 2;
 
 /** The wait before attempt `failures + 1`, drawn evenly below a bound that doubles. */
-export function backoffMs(
-  random: Random,
-  failures: number,
-  firstMs = backoffFirstMs,
-  maxMs = backoffMaxMs,
-): number {
-  const bound = Math.min(maxMs, firstMs * 2 ** Math.min(failures, 16));
-  return Math.floor(bound / 2) + random.below(Math.ceil(bound / 2) + 1);
-}
+export const redialMs = (random: Random, failures: number): number =>
+  jitteredMs(random, backoffMs(redialBackoff, failures));
 
 interface Contact {
   state: 'idle' | 'dialling' | 'open';
@@ -41,6 +35,10 @@ interface Contact {
    * If idle: when to act next, or infinite if nobody needs the link. If dialling: when to give up.
    */
   dueMs: number;
+  /** When our offer left, while it has no answer. */
+  offeredMs?: number | undefined;
+  /** Attempts that have missed a deadline since the last link. */
+  timeouts: number;
 }
 
 export type DialStep =
@@ -73,7 +71,8 @@ export class Dialer {
   /** The server says this peer is in the room. */
   present(peer: LinkId, nowMs: number): void {
     const contact = this.#contacts.get(peer);
-    if (contact === undefined) this.#contacts.set(peer, { state: 'idle', failures: 0, dueMs: Infinity });
+    if (contact === undefined)
+      this.#contacts.set(peer, { state: 'idle', failures: 0, timeouts: 0, dueMs: Infinity });
     const idle = this.#contacts.get(peer);
     if (this.#crowded || idle?.state !== 'idle') return;
     idle.dueMs = Math.min(idle.dueMs, this.#soon(peer, nowMs));
@@ -101,14 +100,34 @@ export class Dialer {
     if (this.#contacts.get(peer)?.state !== 'open') this.#contacts.delete(peer);
   }
 
-  /** An attempt began, ours or theirs. */
+  /** An attempt began, ours or theirs. The side that answers can measure nothing and retries nothing, so it waits longest. */
   dialling(peer: LinkId, nowMs: number): void {
     const failures = this.#contacts.get(peer)?.failures ?? 0;
-    this.#contacts.set(peer, { state: 'dialling', failures, dueMs: nowMs + dialTimeoutMs });
+    const timeouts = this.timeoutsOf(peer);
+    const offeredMs = this.dials(peer) ? nowMs : undefined;
+    const waitMs = this.dials(peer) ? deadlineMs(dialDeadline, 0, timeouts) : dialDeadline.maxMs;
+    this.#contacts.set(peer, { state: 'dialling', failures, timeouts, offeredMs, dueMs: nowMs + waitMs });
+  }
+
+  /** The answer to our offer has crossed both peers' lines, so it measures the round trip. */
+  answered(peer: LinkId, nowMs: number): void {
+    const contact = this.#contacts.get(peer);
+    if (contact?.offeredMs === undefined) return;
+    contact.dueMs = contact.offeredMs + deadlineMs(dialDeadline, nowMs - contact.offeredMs, contact.timeouts);
+    contact.offeredMs = undefined;
+  }
+
+  /** More time might have let the attempt finish. Call it before `closed`. */
+  timedOut(peer: LinkId): void {
+    const contact = this.#contacts.get(peer);
+    if (contact !== undefined) contact.timeouts++;
+  }
+  timeoutsOf(peer: LinkId): number {
+    return this.#contacts.get(peer)?.timeouts ?? 0;
   }
 
   opened(peer: LinkId): void {
-    this.#contacts.set(peer, { state: 'open', failures: 0, dueMs: Infinity });
+    this.#contacts.set(peer, { state: 'open', failures: 0, timeouts: 0, dueMs: Infinity });
   }
 
   /** A link or an attempt ended. `present`: the peer is still in the room. */
@@ -116,8 +135,13 @@ export class Dialer {
     const failures = this.#contacts.get(peer)?.failures ?? 0;
     if (!present) this.#contacts.delete(peer);
     else {
-      const dueMs = this.#crowded ? Infinity : nowMs + backoffMs(this.#random, failures);
-      this.#contacts.set(peer, { state: 'idle', failures: failures + 1, dueMs });
+      const dueMs = this.#crowded ? Infinity : nowMs + redialMs(this.#random, failures);
+      this.#contacts.set(peer, {
+        state: 'idle',
+        failures: failures + 1,
+        timeouts: this.timeoutsOf(peer),
+        dueMs,
+      });
     }
   }
 
@@ -146,7 +170,7 @@ export class Dialer {
       else if (contact.state === 'idle') {
         contact.failures++;
         const enough = this.#crowded && contact.failures >= wantedTriesMax;
-        contact.dueMs = enough ? Infinity : nowMs + backoffMs(this.#random, contact.failures) + 2_000;
+        contact.dueMs = enough ? Infinity : nowMs + redialMs(this.#random, contact.failures) + 2_000;
         steps.push({ type: this.dials(peer) ? 'dial' : 'ask', peer });
       }
     }

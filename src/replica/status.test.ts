@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { backoffMaxMs, dialTimeoutMs } from '../net/dialer.ts';
+import { redialBackoff, dialDeadline } from '../net/dialer.ts';
 import { Scene } from '../sim/sync/scene.testing.ts';
 import { freshMs } from './full-copies.ts';
 
@@ -74,7 +74,7 @@ test(
     expect(pill(scene)).toMatchObject({ type: 'together', holding: 2, known: 4, keeping: false });
     expect(scene.peer(0).replica.status().copies).toEqual({ holding: 2, known: 4, coming: 0 });
     scene.heal();
-    scene.run(dialTimeoutMs + 2 * backoffMaxMs);
+    scene.run(dialDeadline.minMs + 2 * redialBackoff.maxMs);
     expect(pill(scene)).toMatchObject({ type: 'together', holding: 4, known: 4, keeping: false });
   },
 );
@@ -128,7 +128,7 @@ test('[SYNC18] a peer is silent when no chance explains it, and its link is drop
   scene.heal();
   // An attempt to dial that began during the cut is given up after 12 s, and the next waits a
   // little.
-  scene.run(dialTimeoutMs + 2 * backoffMaxMs);
+  scene.run(dialDeadline.minMs + 2 * redialBackoff.maxMs);
   expect(state()).toBe('connected');
 });
 

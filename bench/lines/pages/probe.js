@@ -17,11 +17,11 @@
   /** Resolves to the time of day, which all pages of a machine share. */
   const when = holds =>
     new Promise((resolve, reject) => {
-      const giveUpMs = Date.now() + 90_000;
+      const giveUpMs = Date.now() + 150_000;
       const timer = setInterval(() => {
         const state = view()?.state;
         if (state !== undefined && holds(state)) resolve(Date.now());
-        else if (Date.now() > giveUpMs) reject(new Error('the text did not arrive within 90 s'));
+        else if (Date.now() > giveUpMs) reject(new Error('the text did not arrive within 150 s'));
         else return;
         clearInterval(timer);
       }, 10);

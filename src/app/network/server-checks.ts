@@ -1,6 +1,7 @@
 /** Tries a socket to each of the page's servers and, where none opens, finds out why. */
 import type { SignalingState } from '../../net/transport.ts';
 import { faultOf, type ServerFault } from '../../net/webrtc/server-check.ts';
+import { questionDeadlineMs } from '../../net/webrtc/server-round-trips.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import { appRoot } from '../session/app-root.ts';
 import { othersAmong, pageServers } from '../session/page-servers.ts';
@@ -8,8 +9,7 @@ import { scriptUrl } from '../../ui/trusted.ts';
 import type { Step } from './doctor.ts';
 import { serverSteps, type CheckedServer } from './server-steps.ts';
 
-/** A server that is there answers sooner. */
-const timeoutMs = 5000;
+const timeoutMs = (): number => questionDeadlineMs(pageServers());
 
 export class ServerChecks {
   readonly #changed: () => void;
@@ -53,14 +53,14 @@ async function check(url: string): Promise<CheckedServer> {
   const isOwn = othersAmong([url]).length === 0;
   const beganMs = performance.now();
   if (await opens(url)) return { url, isOwn, found: performance.now() - beganMs };
-  const fault = await faultOf(url, location.origin, AbortSignal.timeout(timeoutMs));
+  const fault = await faultOf(url, location.origin, AbortSignal.timeout(timeoutMs()));
   return { url, isOwn, found: fault === 'silent' && isOwn ? await ownFault() : fault };
 }
 
 function opens(url: string): Promise<boolean> {
   return new Promise(resolve => {
     const socket = new WebSocket(url);
-    const timer = setTimeout(() => socket.close(), timeoutMs);
+    const timer = setTimeout(() => socket.close(), timeoutMs());
     socket.onopen = socket.onclose = ({ type }: Event) => {
       clearTimeout(timer);
       resolve(type === 'open');
@@ -78,7 +78,7 @@ async function ownFault(): Promise<ServerFault> {
   if (!('serviceWorker' in navigator) || navigator.serviceWorker.controller === null) return 'silent';
   const error = await Promise.race([
     navigator.serviceWorker.register(scriptUrl(`${appRoot}assets/none.js`)).catch((error: unknown) => error),
-    new Promise(resolve => setTimeout(resolve, timeoutMs)),
+    new Promise(resolve => setTimeout(resolve, timeoutMs())),
   ]);
   return error instanceof DOMException && error.name === 'SecurityError' ? 'certificate' : 'silent';
 }

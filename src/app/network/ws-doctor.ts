@@ -9,6 +9,8 @@ import { isTurnUrl } from '../../net/ice.ts';
 import { probeIce } from '../../net/webrtc/probe.ts';
 import { probeRelay, type RelayProbe } from '../../net/webrtc/relay/probe.ts';
 import { sayingFirst } from '../../net/webrtc/saying-first.ts';
+import { questionDeadlineMs } from '../../net/webrtc/server-round-trips.ts';
+import { pageServers } from '../session/page-servers.ts';
 import { absentStep, networkStep, peerStep, relaySteps, stunStep, type Asked, type Step } from './doctor.ts';
 import { ServerChecks } from './server-checks.ts';
 import { icons } from '../../ui/all-icons.ts';
@@ -16,8 +18,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { styles } from './ws-doctor.styles.ts';
 
-/** A server that is there answers sooner. */
-const timeoutMs = 5000;
+const timeoutMs = (): number => questionDeadlineMs(pageServers());
 /** What the links report changes while someone reads. */
 const readEveryMs = 1000;
 const nothingAsked: Asked = { stun: undefined, turn: undefined, relay: undefined };
@@ -81,12 +82,12 @@ export class WsDoctor extends LitElement {
     if (turns.length === 0) tell({ turn: { asked: false, relay: false, errors: [] } });
     await Promise.all([
       serversRelay(session.network.servers(), signal).then(relay => tell({ relay })),
-      probeIce({ iceServers, timeoutMs, signal }).then(({ host, srflx, tookMs }) =>
+      probeIce({ iceServers, timeoutMs: timeoutMs(), signal }).then(({ host, srflx, tookMs }) =>
         tell({ stun: { asked: iceServers.length > 0, host, srflx, tookMs } }),
       ),
       turns.length > 0 &&
-        probeIce({ iceServers: turns, only: 'relay', timeoutMs, signal }).then(({ relay, errors }) =>
-          tell({ turn: { asked: true, relay, errors } }),
+        probeIce({ iceServers: turns, only: 'relay', timeoutMs: timeoutMs(), signal }).then(
+          ({ relay, errors }) => tell({ turn: { asked: true, relay, errors } }),
         ),
     ]);
   }
@@ -144,7 +145,7 @@ export class WsDoctor extends LitElement {
 
 /** The best that one of them says. */
 async function serversRelay(urls: readonly string[], asking: AbortSignal): Promise<RelayProbe> {
-  const signal = AbortSignal.any([asking, AbortSignal.timeout(timeoutMs)]);
+  const signal = AbortSignal.any([asking, AbortSignal.timeout(timeoutMs())]);
   const openSocket = (url: string, first: string): WebSocket => sayingFirst(new WebSocket(url), first);
   const found = await Promise.all(urls.map(url => probeRelay({ url, openSocket, signal })));
   return (['on', 'off'] as const).find(one => found.includes(one)) ?? 'unreachable';

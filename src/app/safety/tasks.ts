@@ -1,7 +1,9 @@
 /** The tasks that span a person's spaces: adding a device, making a recovery code, and using one. */
 import { html, type TemplateResult } from 'lit';
 import { toHex } from '../../base/bytes.ts';
+import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
 import { deviceIdOf, type SpaceId } from '../../base/ids.ts';
+import { longestRoundTripMs } from '../../net/webrtc/server-round-trips.ts';
 import { cleanName } from '../../replica/peers/profile.ts';
 import {
   formatCode,
@@ -22,6 +24,7 @@ import '../../ui/ws-qr.ts';
 import { untitledOf } from '../documents/by-kind.ts';
 import { adoptLegacyCodes, legacyCodesOf } from '../people/own-person.ts';
 import { appRoot } from '../session/app-root.ts';
+import { pageServers } from '../session/page-servers.ts';
 import { settingsHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { type OpenSpaces, type OpenSpace, applyAndSend, applyRecord } from './open-spaces.ts';
@@ -32,7 +35,7 @@ import { forOthers } from '../session/public-root.ts';
 export const addHref = `${settingsHref}/add/`;
 export const appAddress = (): string => forOthers(appRoot).replace(/^https?:\/\/|\/$/g, '');
 
-const fetchWithinMs = 3000;
+const fetchDeadline: Deadline = { minMs: 3000, roundTrips: 8, maxMs: 40_000 };
 
 export interface SpaceLine {
   readonly name: string;
@@ -181,7 +184,10 @@ export const makeCode: Task = async ({ session, spaces, tools, show, report, per
   const code = recoveryCodeOf(tools, secret, 2);
   const all = await session.shelf.spaces();
   // It must outrank a code that another device has made meanwhile.
-  await fetchRecord(person, AbortSignal.timeout(fetchWithinMs));
+  await fetchRecord(
+    person,
+    AbortSignal.timeout(deadlineMs(fetchDeadline, longestRoundTripMs(pageServers()))),
+  );
   await person.adopt(code);
   show(words.code.title, printoutOf(formatCode(secret, appAddress(), 2), fingerprintOf(code.key), signal));
   for (const { spaceId, name } of all) report(spaceId, { name, state: words.states.registering });

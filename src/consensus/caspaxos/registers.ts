@@ -7,6 +7,7 @@
  */
 import { checkBytes, checkType } from '../../base/arguments.ts';
 import { assert } from '../../base/assert.ts';
+import { backoffMs } from '../../base/backoff.ts';
 import { utf8 } from '../../base/bytes.ts';
 import type { Random } from '../../base/ports.ts';
 import type { MemberId } from '../member.ts';
@@ -38,8 +39,7 @@ export interface RegistersConfig {
 const patienceMsDefault = 1000;
 const giveUpMsDefault = 10_000;
 /** Two who are in each other's way wait by chance, and twice as long each time. */
-const backoffMs = 20;
-const backoffDoublesMax = 6;
+const backoff = { firstMs: 20, maxMs: 1280 };
 /** Numbers reserved by one write. */
 const reservedAtOnce = 1000;
 /** Registers that others may make us hold. */
@@ -167,7 +167,7 @@ export class Registers {
     else this.#go(asking, step);
   }
   #backoff(doubles: number): number {
-    return this.#config.random.below(backoffMs * 2 ** Math.min(doubles, backoffDoublesMax));
+    return this.#config.random.below(backoffMs(backoff, doubles));
   }
 
   // ── What is asked here ────────────────────────────────────────────────────────────────────────────────────

@@ -2,6 +2,7 @@
  * This member as a client of its own group. A request goes into the log under a session, again and
  * again until it is answered, and is carried out once (Ongaro's thesis, section 6.3).
  */
+import { backoffMs } from '../../base/backoff.ts';
 import { clientWaitingMax, clientWindowMax, commandBytesMax, counterMax } from '../../base/limits.ts';
 import type { MemberId } from '../member.ts';
 import { refused, type Command } from '../machine/commands.ts';
@@ -84,7 +85,10 @@ export class Requests {
       this.#inFlight.set(this.#nextSequence++, this.#waiting.shift() as Pending);
     const entries: Uint8Array[] = [];
     for (const [sequence, pending] of this.#inFlight) {
-      const waitMs = retryMs * 2 ** Math.min(doublingsMax, Math.max(0, pending.proposals - 1));
+      const waitMs = backoffMs(
+        { firstMs: retryMs, maxMs: retryMs * 2 ** doublingsMax },
+        Math.max(0, pending.proposals - 1),
+      );
       if (nowMs - pending.proposedAtMs < waitMs) continue;
       pending.proposedAtMs = nowMs;
       pending.proposals++;

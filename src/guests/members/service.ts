@@ -54,8 +54,6 @@ const promptMs = 200;
 /** An unchanged view is published again, so that its age tells guests when a member last looked. */
 const renewAfterMs = 600_000;
 const storedWithinMs = 2000;
-/** A slow host must not prevent a lock. */
-const catchUpMs = 10_000;
 
 /** `no-key`: this device takes answers in, but another writer has yet to hand it the publishing key. */
 export type LinkStatus =
@@ -120,7 +118,7 @@ export class GuestService implements Service {
     // Erasing deletes the keys of the inboxes, so what waits there is taken in first.
     runtime.locks.catchUp = async () => {
       await sources.mailbox.catchUp();
-      if (this.links.length > 0) await endsWithin(runtime.platform, catchUpMs, this.sync());
+      if (this.links.length > 0) await endsWithin(runtime.platform, sources.mailbox.catchUpMs, this.sync());
     };
     runtime.use(this);
   }

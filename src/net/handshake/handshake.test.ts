@@ -6,12 +6,12 @@ import { createPublicKey, generateKeyPairSync, sign, verify, type KeyObject } fr
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fromHex, toBase64Url } from '../../base/bytes.ts';
-import { handshakeTimeoutMs } from '../../base/limits.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { singleFrame } from '../frames.ts';
 import {
   Handshake,
+  handshakeDeadline,
   type Channel,
   type HandshakeEffect,
   type HandshakeInput,
@@ -383,15 +383,15 @@ describe('who is refused', () => {
 
   test('[NET106] an end that is not done by the deadline; one that is done has no deadline any more', () => {
     const { left, right } = ends();
-    left.step({ type: 'time', nowMs: handshakeTimeoutMs - 1 });
+    left.step({ type: 'time', nowMs: handshakeDeadline.minMs - 1 });
     expect(left.outcome).toBe('waiting');
-    left.step({ type: 'time', nowMs: handshakeTimeoutMs });
+    left.step({ type: 'time', nowMs: handshakeDeadline.minMs });
     expect(left.outcome).toBe('too-late');
     for (const bytes of right.said.splice(0)) left.hear(bytes);
     expect(left.effects.at(-1)?.type).toBe('refuse');
     const others = ends();
     carry(others.left, others.right);
-    others.left.step({ type: 'time', nowMs: 10 * handshakeTimeoutMs });
+    others.left.step({ type: 'time', nowMs: 10 * handshakeDeadline.minMs });
     expect(others.left.outcome).toBe('up');
   });
 

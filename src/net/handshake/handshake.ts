@@ -16,8 +16,8 @@
  */
 import { assert } from '../../base/assert.ts';
 import { equalBytes, sameSecretBytes } from '../../base/bytes.ts';
+import type { Deadline } from '../../base/deadlines.ts';
 import { replicaIdOf, type ReplicaId, type SpaceId } from '../../base/ids.ts';
-import { handshakeTimeoutMs } from '../../base/limits.ts';
 import type { Crypto } from '../../base/ports.ts';
 import { firstKeyEpoch, linkKinds } from '../../base/space-keys.ts';
 import { isWeakKey, isWeakSealingKey } from '../../base/weak-keys.ts';
@@ -57,6 +57,8 @@ export interface Channel {
    */
   readonly fingerprints: { readonly local: Uint8Array; readonly remote: Uint8Array };
   readonly nowMs: number;
+  /** By default, that of a fast line. */
+  readonly timeoutMs?: number;
   /** The versions to offer; for tests of future versions. */
   readonly versions?: readonly number[];
 }
@@ -100,6 +102,9 @@ export type HandshakeInput =
   | { readonly type: 'signed'; readonly signature: Uint8Array | undefined }
   | { readonly type: 'verified'; readonly holds: boolean }
   | { readonly type: 'time'; readonly nowMs: number };
+
+/** From an open channel to both proofs: three half round trips and two signatures. */
+export const handshakeDeadline: Deadline = { minMs: 5_000, roundTrips: 4, maxMs: 30_000 };
 
 export type HandshakeEffect =
   | { readonly type: 'say'; readonly bytes: Uint8Array<ArrayBuffer> }
@@ -193,9 +198,11 @@ export class Handshake {
         return this.#signed(input.signature);
       case 'verified':
         return this.#verified(input.holds);
-      case 'time':
-        if (this.#state === 'up' || input.nowMs - this.#channel.nowMs < handshakeTimeoutMs) return [];
+      case 'time': {
+        const { nowMs: beganMs, timeoutMs = handshakeDeadline.minMs } = this.#channel;
+        if (this.#state === 'up' || input.nowMs - beganMs < timeoutMs) return [];
         return this.#refuse('too-late');
+      }
     }
   }
 

@@ -132,12 +132,18 @@ export class Connections {
   }
 
   #take(step: DialStep): void {
-    if (step.type === 'give-up') this.giveUp(step.peer, 'no answer');
+    if (step.type === 'give-up') this.#timeOut(step.peer);
     else if (step.type === 'ask') this.#room.sendSignal(step.peer, { dial: '', data: askToDial });
     else if (this.#links.size < linksMax)
       this.#connect(step.peer, toHex(crypto.getRandomValues(new Uint8Array(8))), true);
     // Names cost nothing, but connections do. We try again when its wait is over.
     else this.#refusals.add('dial: crowd');
+  }
+
+  #timeOut(peer: LinkId): void {
+    // Where ICE has found no way, the line is cut or blocked, and a longer deadline would only delay the next try.
+    if (this.#links.get(peer)?.carrier.hasWay === true) this.#dialer.timedOut(peer);
+    this.giveUp(peer, 'no answer');
   }
 
   /** A signal from the room. */
@@ -167,7 +173,10 @@ export class Connections {
     const link = this.#links.get(from)?.carrier;
     const refused = link?.dial === dial ? link.signal(data) : 'stale';
     if (refused !== undefined) this.#refusals.add(`signal: ${refused}`);
-    else if (data.type === 'answer') this.#relayed.answered(from, performance.now());
+    else if (data.type === 'answer') {
+      this.#dialer.answered(from, performance.now());
+      this.#relayed.answered(from, performance.now());
+    }
   }
 
   /** The link that is up. There is at most one, since a direct link ends a relayed one. */
@@ -269,6 +278,7 @@ export class Connections {
         this.#room.copied(meeting.peer, true);
       },
       refused: reason => {
+        if (reason === 'too-late') this.#dialer.timedOut(meeting.peer);
         this.#refusals.add(`handshake: ${reason}`);
       },
       misreceipted: () => {
@@ -284,6 +294,6 @@ export class Connections {
         own.closed(isUp ? reason : undefined);
       },
     };
-    return new ProvenLink(this.#config.identity, events, make);
+    return new ProvenLink(this.#config.identity, events, make, this.#dialer.timeoutsOf(meeting.peer));
   }
 }

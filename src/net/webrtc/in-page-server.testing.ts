@@ -47,6 +47,8 @@ export class InPageServer {
       socket.peer = peer;
       socket.say({ type: 'welcome', peers: others });
       for (const other of others) this.#sockets.get(other)?.say({ type: 'joined', peer });
+    } else if (message.type === 'ping') {
+      queueMicrotask(() => socket.say({ type: 'pong' }));
     } else if (message.type === 'signal' && this.#together(socket.peer, message.to)) {
       this.#sockets.get(message.to)?.say({ type: 'signal', from: socket.peer, body: message.body });
     }

@@ -4,8 +4,10 @@
  * minute, and is shared by all tabs. HTTP requests are not delayed.
  */
 
-/** As for a socket: a lost SYN is sent again after 1 and 3 s. */
-const timeoutMs = 4000;
+/** The next poll waits this long for the last. A lost SYN is sent again after 1 and 3 s, and then ever more seldom. */
+const pollMs = 4000;
+/** A request goes on beside later ones, for a slow line. Four overlap at most, of a browser's six connections. */
+const requestMsMax = 20_000;
 /**
  * To a page, another origin that answers without CORS headers looks like one that is down. So a
  * socket is tried all the same after this many silent polls, then after twice as many, …
@@ -15,7 +17,11 @@ const silentPollsFirst = 8;
 const silentPollsMax = 64;
 
 export class OutageProbe {
+  /** Whether the last poll ended with an answer of the server. */
+  hasAnswered = false;
   readonly #url: URL;
+  /** An answer has come that no poll has reported yet. */
+  #isAnswerNew = false;
   #silentPolls = 0;
   #silentPollsAllowed = silentPollsFirst;
   /** The page's content security policy allows sockets to this server, but no requests. */
@@ -42,23 +48,31 @@ export class OutageProbe {
     };
     addEventListener('securitypolicyviolation', onViolation, { signal: listening.signal });
     // The event may come after the rejection.
-    setTimeout(() => listening.abort(), timeoutMs);
+    setTimeout(() => listening.abort(), pollMs);
+    if (!this.#isAnswerNew)
+      await Promise.race([this.#ask(), new Promise(resolve => setTimeout(resolve, pollMs))]);
+    this.hasAnswered = this.#isAnswerNew;
+    this.#isAnswerNew = false;
+    if (this.hasAnswered) return true;
+    if (origin === location.origin || ++this.#silentPolls < this.#silentPollsAllowed) return false;
+    this.#silentPolls = 0;
+    this.#silentPollsAllowed = Math.min(2 * this.#silentPollsAllowed, silentPollsMax);
+    return true;
+  }
+
+  async #ask(): Promise<void> {
     try {
-      const signal = AbortSignal.timeout(timeoutMs);
-      const answer = await fetch(this.#url, {
+      const signal = AbortSignal.timeout(requestMsMax);
+      const { status } = await fetch(this.#url, {
         method: 'HEAD',
         cache: 'no-store',
         redirect: 'manual',
         signal,
       });
       // Otherwise a proxy answers for a server that is down.
-      if (answer.status < 502 || answer.status > 504) return true;
+      if (status < 502 || status > 504) this.#isAnswerNew = true;
     } catch {
       // Silent.
     }
-    if (origin === location.origin || ++this.#silentPolls < this.#silentPollsAllowed) return false;
-    this.#silentPolls = 0;
-    this.#silentPollsAllowed = Math.min(2 * this.#silentPollsAllowed, silentPollsMax);
-    return true;
   }
 }

@@ -3,11 +3,13 @@
  * mesh and the carrier. It runs the handshake on the data lane, uses WebCrypto to answer the
  * handshake's questions, and lets no frame pass before the handshake is done.
  */
+import { deadlineMs } from '../../base/deadlines.ts';
 import { handshakeBytesMax } from '../../base/limits.ts';
 import { isReceipt } from '../receipts.ts';
 import type { Lane } from '../transport.ts';
 import {
   Handshake,
+  handshakeDeadline,
   type HandshakeEffect,
   type HandshakeInput,
   type HandshakeRefusal,
@@ -42,18 +44,22 @@ export class ProvenLink<Under extends Carrier> {
   readonly carrier: Under;
   readonly #identity: LinkIdentity | Promise<LinkIdentity>;
   readonly #events: ProvenLinkEvents;
+  readonly #madeMs = performance.now();
+  readonly #timeouts: number;
   /** Exists once the channels are open. */
   #handshake: Handshake | undefined;
   #ended = false;
   #lane: Lane = 'data';
   #early: Uint8Array | undefined;
 
-  /** `make`: makes the carrier with these events, without waiting. */
+  /** `make`: makes the carrier with these events, without waiting. `timeouts`: of earlier attempts with this peer. */
   constructor(
     identity: LinkIdentity | Promise<LinkIdentity>,
     events: ProvenLinkEvents,
     make: (events: CarrierEvents) => Under,
+    timeouts = 0,
   ) {
+    this.#timeouts = timeouts;
     this.#identity = identity;
     this.#events = events;
     this.carrier = make({
@@ -108,6 +114,8 @@ export class ProvenLink<Under extends Carrier> {
       nonce: crypto.getRandomValues(new Uint8Array(nonceBytes)),
       fingerprints: binding,
       nowMs: performance.now(),
+      // Opening a carrier takes one round trip at least.
+      timeoutMs: deadlineMs(handshakeDeadline, performance.now() - this.#madeMs, this.#timeouts),
     });
     this.#take(this.#handshake.start());
     if (this.#early !== undefined) this.#step({ type: 'arrived', bytes: this.#early });

@@ -4,10 +4,12 @@
  * `icePatienceMs` since the answer. It ends when a direct link stands. The mesh goes on dialling beside it. The code that carries them (relay/) is
  * loaded at the first offer, which most pages never see. Protocol: docs/protocols/relay.md.
  */
+import { backoffMs, jitteredMs, type Backoff } from '../../base/backoff.ts';
 import { toHex } from '../../base/bytes.ts';
+import { deadlineMs } from '../../base/deadlines.ts';
 import { linksMax } from '../../base/limits.ts';
 import type { Random } from '../../base/ports.ts';
-import { backoffMs, dialTimeoutMs } from '../dialer.ts';
+import { dialDeadline, redialMs } from '../dialer.ts';
 import type { KeyShare } from '../signals.ts';
 import type { LinkId } from '../transport.ts';
 import type { CarrierEvents } from './carrier.ts';
@@ -20,7 +22,7 @@ const directPatienceMs = 3_000;
 /** Once both ends have each other's description, ICE needs two or three round trips, if UDP passes. */
 const icePatienceMs = 700;
 /** An old page answers no offer, and a server may relay nothing: we ask ever more seldom. */
-const offerEveryMsMax = 30_000;
+const offerBackoff: Backoff = { firstMs: 2_000, maxMs: 30_000 };
 /** In a crowd nobody dials unasked. So we ask this often whether a direct link can stand by now. */
 const directEveryMs = 30_000;
 
@@ -50,9 +52,12 @@ export class RelayedLinks {
   readonly #config: RelayConfig | undefined;
   readonly #ports: RelayedPorts;
   /** `dueMs`: when an attempt is given up, or when a link that is up asks for a direct one. */
-  readonly #links = new Map<LinkId, { readonly link: RelayedLink; dueMs: number }>();
+  readonly #links = new Map<
+    LinkId,
+    { readonly link: RelayedLink; readonly beganMs: number; dueMs: number }
+  >();
   /** The peers that we dial, and when to offer them a relayed link. */
-  readonly #offers = new Map<LinkId, { dueMs: number; tries: number }>();
+  readonly #offers = new Map<LinkId, { dueMs: number; tries: number; timeouts: number }>();
   #relay: Promise<Relay> | undefined;
   #closed = false;
 
@@ -76,6 +81,8 @@ export class RelayedLinks {
       const { link } = entry;
       link.tick(nowMs);
       if (!link.isOpen) {
+        const offer = this.#offers.get(peer);
+        if (offer !== undefined && nowMs >= entry.dueMs) offer.timeouts++;
         if (nowMs >= entry.dueMs || this.#ports.serversOf(peer).length === 0) link.close('no answer');
       } else if (nowMs >= entry.dueMs && link.carrier.initiator) {
         entry.dueMs = nowMs + directEveryMs;
@@ -86,10 +93,10 @@ export class RelayedLinks {
       if (!unreached.includes(peer) && !this.#links.has(peer)) this.#offers.delete(peer);
     for (const peer of unreached) {
       const patienceMs = this.#config?.patienceMs ?? directPatienceMs;
-      const offer = this.#offers.get(peer) ?? { dueMs: nowMs + patienceMs, tries: 0 };
+      const offer = this.#offers.get(peer) ?? { dueMs: nowMs + patienceMs, tries: 0, timeouts: 0 };
       this.#offers.set(peer, offer);
       if (nowMs < offer.dueMs || this.#links.has(peer) || this.#ports.serversOf(peer).length === 0) continue;
-      offer.dueMs = nowMs + backoffMs(this.#ports.random, offer.tries++, 2_000, offerEveryMsMax);
+      offer.dueMs = nowMs + jitteredMs(this.#ports.random, backoffMs(offerBackoff, offer.tries++));
       void this.#begin(peer, toHex(crypto.getRandomValues(new Uint8Array(8))));
     }
   }
@@ -103,16 +110,22 @@ export class RelayedLinks {
 
   /** The other end's half of the key exchange has come. */
   signal(peer: LinkId, dial: string, { type, key }: KeyShare): void {
-    const carrier = this.get(peer)?.carrier;
+    const entry = this.#links.get(peer);
     if (type === 'relay-offer') void this.#begin(peer, dial, key);
-    else if (carrier?.dial !== dial || !carrier.answered(key)) this.#ports.refused('signal: stale');
+    else if (entry?.link.carrier.dial !== dial || !entry.link.carrier.answered(key))
+      this.#ports.refused('signal: stale');
+    else entry.dueMs = entry.beganMs + this.#deadlineMs(peer, performance.now() - entry.beganMs);
+  }
+
+  #deadlineMs(peer: LinkId, roundTripMs: number): number {
+    return deadlineMs(dialDeadline, roundTripMs, this.#offers.get(peer)?.timeouts);
   }
 
   /** A link that was up is offered again soon: we know by now that no direct way may be found. */
   ended(peer: LinkId, wasUp: boolean): void {
     this.#links.delete(peer);
-    const dueMs = performance.now() + backoffMs(this.#ports.random, 1);
-    if (wasUp) this.#offers.set(peer, { dueMs, tries: 0 });
+    const dueMs = performance.now() + redialMs(this.#ports.random, 1);
+    if (wasUp) this.#offers.set(peer, { dueMs, tries: 0, timeouts: 0 });
   }
 
   close(): void {
@@ -142,6 +155,9 @@ export class RelayedLinks {
     const link = prove(peer, events =>
       relay.carrier(config, { ...events, refused, signal: share => signal(peer, dial, share) }),
     );
-    this.#links.set(peer, { link, dueMs: performance.now() + dialTimeoutMs });
+    const beganMs = performance.now();
+    // NET42.
+    const waitMs = offered === undefined ? this.#deadlineMs(peer, 0) : dialDeadline.maxMs;
+    this.#links.set(peer, { link, beganMs, dueMs: beganMs + waitMs });
   }
 }

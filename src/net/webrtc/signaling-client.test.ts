@@ -56,6 +56,7 @@ function welcomed(): ServerEnd {
   if (end === undefined) throw new Error('nobody called');
   end.onopen?.();
   end.say({ type: 'welcome', peers: [] });
+  end.say({ type: 'pong' });
   return end;
 }
 
@@ -123,19 +124,33 @@ test('[NET91] a socket that is suspected is asked at once, and replaced when it 
   expect(states.at(-1)).toBe('unreachable');
 });
 
-test('[NET92] whenever the network comes back, a server is called within five seconds, and the call has time for a lost SYN', () => {
+/** The times between calls during five minutes. */
+function pausesMs(onCall: (end: ServerEnd) => unknown): number[] {
   welcomed().onclose?.();
   const calledAt: number[] = [];
   for (let ms = 0; ms < 300_000; ms += 50) {
     const before = ServerEnd.all.length;
     vi.advanceTimersByTime(50);
-    if (ServerEnd.all.length > before) calledAt.push(ms);
+    for (const end of ServerEnd.all.slice(before)) {
+      calledAt.push(ms);
+      onCall(end);
+    }
   }
-  const distances = calledAt.slice(1).map((ms, i) => ms - (calledAt[i] ?? 0));
-  // An attempt is given up after four seconds: the last second of those, then the wait for the
-  // next.
-  expect(Math.max(...distances)).toBeLessThanOrEqual(4_000 + 3_050);
-  expect(distances.length).toBeGreaterThan(40);
+  return calledAt.slice(1).map((ms, i) => ms - (calledAt[i] ?? 0));
+}
+
+test('[NET92] a server that refuses connections is called every three seconds', () => {
+  const pauses = pausesMs(end => end.onclose?.());
+  expect(Math.max(...pauses)).toBeLessThanOrEqual(3_050);
+  expect(pauses.length).toBeGreaterThan(90);
+});
+
+test('[NET170] calls that time out get twice as long each time, up to the cap', () => {
+  const pauses = pausesMs(() => undefined);
+  for (const [at, deadlineMs] of [4000, 8000, 16_000, 32_000, 40_000, 40_000].entries()) {
+    expect(pauses[at]).toBeGreaterThan(deadlineMs);
+    expect(pauses[at]).toBeLessThanOrEqual(deadlineMs + 3_050);
+  }
 });
 
 test('[NET45] a routine ping, as is overdue after sleep, gives a suspected socket no more time', () => {

@@ -4,8 +4,9 @@
  * backoff; existing links go on. If a server closes on purpose, it tells each peer another time to
  * come back, and the client obeys.
  */
+import { backoffMs, jitteredMs, type Backoff } from '../../base/backoff.ts';
+import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
 import type { Random } from '../../base/ports.ts';
-import { backoffMs } from '../dialer.ts';
 import { joinOf } from '../join.ts';
 import {
   decodeServerMessage,
@@ -16,23 +17,22 @@ import {
 import type { SignalingState } from '../transport.ts';
 import { OutageProbe } from './outage-probe.ts';
 import type { Platform } from './platform.ts';
+import { roundTripTo } from './server-round-trips.ts';
 
 /**
  * Together with the time that an attempt may take, this is below five seconds: that soon after the
  * network is back, we meet somebody again.
  */
-const backoffMaxMs = 3_000;
-/**
- * If a socket has not answered `join` by then, it is as good as dead. A lost SYN is sent again
- * after 1 and 3 s.
- */
-const welcomeTimeoutMs = 4_000;
+export const reconnectBackoff: Backoff = { firstMs: 250, maxMs: 3_000 };
+/** TCP, TLS, the upgrade and `join` take four round trips. A lost SYN is sent again after 1 and 3 s. */
+const welcomeDeadline: Deadline = { minMs: 4_000, roundTrips: 8, maxMs: 40_000 };
+const pongDeadline: Deadline = { minMs: 4_000, roundTrips: 3, maxMs: 20_000 };
 /**
  * A page cannot see WebSocket pings. Without pings of its own, a half-open socket would look alive
  * for minutes.
  */
 const pingEveryMs = 15_000;
-/** How long a suspected socket has to answer. */
+/** How long a suspected socket has to answer, on a fast line. */
 const probeTimeoutMs = 2_000;
 /**
  * Another socket of the same name took our place. If we came back at once, we would take it back,
@@ -69,7 +69,11 @@ export class SignalingClient {
   #pingTimer: ReturnType<typeof setInterval> | undefined;
   /** When the socket is given up unless a pong comes. A later ping never postpones that. */
   #pongDueMs = Infinity;
+  /** When each unanswered ping left, the oldest first. */
+  #pingsMs: number[] = [];
   #failures = 0;
+  /** Attempts in a row that have missed `welcomeDeadline`. One that is refused says nothing about the line. */
+  #timeouts = 0;
   /** Present during an outage, in a browser. */
   #outage: OutageProbe | undefined;
   /** The wait that the server asked for, if its last message was a refusal. */
@@ -90,6 +94,7 @@ export class SignalingClient {
   setOnline(online: boolean): void {
     this.#online = online;
     this.#failures = 0;
+    this.#timeouts = 0;
     this.#retryAfterMs = this.#outage = undefined;
     this.#disconnect();
     if (online && !this.#closed) this.#connect();
@@ -104,8 +109,8 @@ export class SignalingClient {
    * Something suggests that the socket is half open. We ping it, and replace it if it does not
    * answer soon.
    */
-  probe(timeoutMs = probeTimeoutMs): void {
-    if (this.#joined) this.#ping(timeoutMs);
+  probe(minMs = probeTimeoutMs): void {
+    if (this.#joined) this.#ping(minMs);
   }
 
   close(): void {
@@ -114,7 +119,9 @@ export class SignalingClient {
     this.#disconnect();
   }
 
-  #ping(timeoutMs: number): void {
+  #ping(minMs: number): void {
+    const timeoutMs = deadlineMs({ ...pongDeadline, minMs }, roundTripTo(this.#url).ms);
+    this.#pingsMs.push(performance.now());
     this.send({ type: 'ping' });
     const dueMs = performance.now() + timeoutMs;
     if (dueMs >= this.#pongDueMs) return;
@@ -134,15 +141,31 @@ export class SignalingClient {
     this.#events.state(this.#failures === 0 ? 'connecting' : 'unreachable');
     const socket = this.#openSocket(this.#url, this.#join);
     this.#socket = socket;
-    this.#setTimer(() => {
-      this.#lost(socket);
-    }, welcomeTimeoutMs);
+    this.#awaitWelcome(socket);
     socket.onmessage = event => {
       if (this.#socket === socket) this.#received(event.data);
     };
     socket.onclose = () => {
       this.#lost(socket);
     };
+  }
+
+  /**
+   * A late server is reported as unreachable, so that another one stands in. The attempt itself may go on to the cap
+   * where it is probably just slow: on a line that is new to us, or to a server that has just answered over HTTP.
+   */
+  #awaitWelcome(socket: WebSocket): void {
+    const waitMs = deadlineMs(welcomeDeadline, roundTripTo(this.#url).ms, this.#timeouts);
+    const mayBeSlow = this.#failures === 0 || this.#outage?.hasAnswered === true;
+    const giveUp = (): void => {
+      this.#timeouts++;
+      this.#lost(socket);
+    };
+    const reportLate = (): void => {
+      this.#setTimer(giveUp, welcomeDeadline.maxMs - waitMs);
+      this.#events.state('unreachable');
+    };
+    this.#setTimer(mayBeSlow ? reportLate : giveUp, waitMs);
   }
 
   #received(data: unknown): void {
@@ -156,14 +179,21 @@ export class SignalingClient {
     if (message.type === 'welcome') {
       this.#joined = true;
       this.#failures = 0;
+      this.#timeouts = 0;
       this.#outage = undefined;
       clearTimeout(this.#timer);
       this.#pingTimer = setInterval(() => {
-        this.#ping(welcomeTimeoutMs);
+        this.#ping(pongDeadline.minMs);
       }, pingEveryMs);
+      // The first ping measures the line.
+      this.#ping(pongDeadline.maxMs);
       this.#events.state('connected');
     }
     if (message.type === 'pong') {
+      const sentMs = this.#pingsMs.shift();
+      // A pong that is read after its deadline has waited for a sleeping device, not for the line.
+      if (sentMs !== undefined && performance.now() <= this.#pongDueMs)
+        roundTripTo(this.#url).sample(performance.now() - sentMs);
       clearTimeout(this.#timer);
       this.#pongDueMs = Infinity;
     }
@@ -183,7 +213,8 @@ export class SignalingClient {
   }
 
   #retryLater(): void {
-    const waitMs = this.#retryAfterMs ?? backoffMs(this.#random, this.#failures, 250, backoffMaxMs);
+    const waitMs =
+      this.#retryAfterMs ?? jitteredMs(this.#random, backoffMs(reconnectBackoff, this.#failures));
     this.#retryAfterMs = undefined;
     this.#setTimer(() => void this.#retry(), waitMs);
   }
@@ -206,6 +237,7 @@ export class SignalingClient {
     const socket = this.#socket;
     this.#socket = undefined;
     this.#joined = false;
+    this.#pingsMs = [];
     this.#pongDueMs = Infinity;
     if (socket !== undefined) {
       socket.onopen = socket.onmessage = socket.onclose = null;

@@ -8,6 +8,7 @@
  * ours; or a batch waits for something that nobody's clock shows. Nothing is taken on trust: what
  * comes is decoded, hashed and verified like any other batch.
  */
+import { backoffMs } from '../../base/backoff.ts';
 import { toHex } from '../../base/bytes.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import { merkleKeysMax } from '../../base/limits.ts';
@@ -25,8 +26,7 @@ import type { History } from '../history/history.ts';
  * While walks on a link find something, they begin at most this often. While they find nothing,
  * they become rarer, down to the second value.
  */
-const walkEveryMs = 2000;
-const walkEveryMsMax = 60_000;
+const walkBackoff = { firstMs: 2000, maxMs: 60_000 };
 /**
  * We ask for the missing parts of a waiting batch by clocks first. After this time they have not
  * helped.
@@ -64,7 +64,7 @@ interface Fetching {
 /** When walks on one link may begin. */
 interface Walks {
   nextMs: number;
-  everyMs: number;
+  count: number;
 }
 
 export class Comparison {
@@ -141,11 +141,10 @@ export class Comparison {
     const nowMs = this.#context.nowMs();
     // What we lack has come, and waits for the code that reads packs.
     if (this.#context.isUnpacking?.(link.peer) === true && !this.#context.history?.()) return;
-    const walks = this.#walks.get(link) ?? { nextMs: -Infinity, everyMs: walkEveryMs / 2 };
+    const walks = this.#walks.get(link) ?? { nextMs: -Infinity, count: 0 };
     const held = this.#tree();
     if (held === undefined || nowMs < walks.nextMs || this.#fetching.has(link)) return;
-    const everyMs = Math.min(walkEveryMsMax, 2 * walks.everyMs);
-    this.#walks.set(link, { nextMs: nowMs + everyMs, everyMs });
+    this.#walks.set(link, { nextMs: nowMs + backoffMs(walkBackoff, walks.count), count: walks.count + 1 });
     this.#context.sendData(link, { type: 'merkle', items: beginDifferent(held) });
   }
 
@@ -188,7 +187,7 @@ export class Comparison {
     if (fetching?.asked.delete(shortOf(id)) !== true) return;
     fetching.touchedMs = this.#context.nowMs();
     // The walk was worth it.
-    this.#walks.set(link, { nextMs: -Infinity, everyMs: walkEveryMs / 2 });
+    this.#walks.set(link, { nextMs: -Infinity, count: 0 });
     if (fetching.asked.size === 0) this.#want(link, fetching);
   }
 

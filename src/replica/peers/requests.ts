@@ -2,6 +2,7 @@
  * Gets what we lack, and gives what others lack. We ask one peer at a time, by clock: asking all of
  * them would bring everything once per peer. SPEC.md in src/sync: SYNC20, SYNC21.
  */
+import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { clockToldMax } from '../../base/limits.ts';
@@ -16,6 +17,7 @@ import { foldClock } from '../../sync/fold-clock.ts';
 export const graceMs = 500;
 /** A request that gets no answer for this long goes to another peer. */
 export const requestTimeoutMs = 3000;
+const requestDeadline: Deadline = { minMs: requestTimeoutMs, roundTrips: 3, maxMs: 30_000 };
 /** Bytes in answer to one request: one piece of the asker's window. */
 const answerBytesMax = 256 * 1024;
 /**
@@ -37,6 +39,7 @@ export interface RequestsContext {
   readonly durable: ReadonlyVectorClock;
   readonly links: ReadonlyMap<LinkId, Link>;
   readonly upByPeer: ReadonlyMap<ReplicaId, Link>;
+  readonly members: { roundTripMsTo(peer: ReplicaId): number | undefined };
   nowMs(): number;
   sendData(link: Link, message: SyncMessage): void;
   /** As `History.give`. */
@@ -89,10 +92,17 @@ export class Requests {
       if (this.#request === undefined) this.#ask(link);
       else if (this.lacks(link) > 0) link.askAtMs = nowMs + graceMs;
     }
-    if (this.#request === undefined || nowMs - this.#request.touchedMs <= requestTimeoutMs) return;
+    if (this.#request === undefined || nowMs - this.#request.touchedMs <= this.#timeoutMs) return;
     const inVain = this.#request.linkId;
     this.#request = undefined;
     this.#askWhoHasMore(inVain);
+  }
+
+  /** Of the request under way. */
+  get #timeoutMs(): number {
+    const { links, members } = this.#context;
+    const peer = this.#request && links.get(this.#request.linkId)?.peer;
+    return deadlineMs(requestDeadline, peer && members.roundTripMsTo(peer));
   }
 
   /** The link starts afresh: what was asked on it may be lost. */

@@ -24,7 +24,7 @@ import {
 import type { StoreTransaction } from './transaction.ts';
 import type { Transactor } from './transactor.ts';
 import { followRange, storedIn } from './watch.ts';
-import { backoffMs, keepWorking } from './worker.ts';
+import { retryDelayMs, keepWorking } from './worker.ts';
 
 export interface StepCall {
   readonly id: string;
@@ -94,7 +94,7 @@ export function orchestrate(transactor: Transactor, plan: SagaPlan): Cancel {
     stop?.();
   };
   const backOff = (one: OpenSaga): void => {
-    one.retryAtMs = session.clock.monotonicMs() + backoffMs(one.failures++);
+    one.retryAtMs = session.clock.monotonicMs() + retryDelayMs(one.failures++);
     stopDriving(one);
     session.poll();
   };

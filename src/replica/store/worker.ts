@@ -3,6 +3,7 @@
  * only avoids needless duplicates. A holder may be paused and wake up late, so the work itself must
  * be idempotent.
  */
+import { backoffMs } from '../../base/backoff.ts';
 import type { StoreState } from './backend.ts';
 import { raceForLock, type LockLease } from './lock.ts';
 import type { Cancel } from './outcome.ts';
@@ -17,7 +18,8 @@ export interface Work {
 }
 
 /** The pause after a failure that follows `failures` others. */
-export const backoffMs = (failures: number): number => Math.min(30_000, 250 * 2 ** failures);
+export const retryDelayMs = (failures: number): number =>
+  backoffMs({ firstMs: 250, maxMs: 30_000 }, failures);
 
 /** Holds the lock only while work is due: a lease makes the leader log the time four times a second. */
 export function keepWorking(session: StoreSession, work: Work): Cancel {
@@ -46,7 +48,7 @@ export function keepWorking(session: StoreSession, work: Work): Cancel {
       });
   });
   const queueRetry = (): void => {
-    retryAtMs = session.clock.monotonicMs() + backoffMs(failures++);
+    retryAtMs = session.clock.monotonicMs() + retryDelayMs(failures++);
     // Another device may succeed where this one has failed.
     letGo();
   };

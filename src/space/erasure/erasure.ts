@@ -14,7 +14,7 @@ import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until, within } from '../until.ts';
 import type * as Mover from './move.ts';
 import { ignoreExpected } from '../runtime/failures.ts';
-import { backoffMs } from '../runtime/jobs.ts';
+import { retryDelayMs } from '../runtime/jobs.ts';
 
 /** Of several admins whose requests are open, each gives those before it this long. It exceeds a mailbox's poll. */
 const turnMs = 20_000;
@@ -219,7 +219,7 @@ export class Erasure {
   /** Even a failed move replaces the replica and its jobs, so the backoff is counted here. */
   #failed(): void {
     this.#failures++;
-    const delayMs = backoffMs(this.#failures);
+    const delayMs = retryDelayMs(this.#failures);
     this.#state = { type: 'backing-off', untilMs: this.#runtime.platform.clock.monotonicMs() + delayMs };
   }
 }

@@ -1,4 +1,5 @@
 /** Which server has the space's mailboxes, and what it has said about itself. It outlives keys. */
+import { RoundTripEstimate } from '../../base/deadlines.ts';
 import { HostClient } from '../../mailbox/host-client.ts';
 import type { Request } from '../../mailbox/messages.ts';
 import type { MailboxFailure, Reply } from '../../mailbox/ports.ts';
@@ -18,6 +19,7 @@ export class MailboxConnection {
   isOffered: boolean | undefined;
   /** For how long the host keeps a mailbox that nobody visits. The default is that of hosts which do not say. */
   keptDays = 60;
+  readonly roundTrip = new RoundTripEstimate();
   readonly #runtime: SpaceRuntime;
   readonly #isCutOff: () => boolean;
   /** By server. */
@@ -48,7 +50,12 @@ export class MailboxConnection {
     this.#clients.set(server, client);
     const send = (sent: Request) =>
       signal.aborted || this.#isCutOff() ? unreachable : adapter.request(server, sent, signal);
+    const { clock } = this.#runtime.platform;
+    const sentMs = clock.monotonicMs();
     const reply = await run(client.request(request, send));
+    // With parts in it, a reply would measure the bandwidth.
+    if (reply.type === 'parts' && reply.parts.every(({ bytes }) => bytes === undefined))
+      this.roundTrip.sample(clock.monotonicMs() - sentMs);
     if ('keptDays' in reply) this.keptDays = reply.keptDays ?? this.keptDays;
     return reply;
   }

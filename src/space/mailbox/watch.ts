@@ -1,4 +1,5 @@
 /** A socket on which the host announces one mailbox's new parts (MAIL25). */
+import { deadlineMs, RoundTripEstimate, type Deadline } from '../../base/deadlines.ts';
 import {
   decodeAnnouncement,
   encodeWatch,
@@ -11,6 +12,10 @@ import type { Platform } from '../runtime/platform.ts';
 
 /** A page cannot send WebSocket pings, so it repeats its request. A socket that leaves one unanswered is dead. */
 const probeEveryMs = 25_000;
+/** A browser opens its sockets to one server in turn, so this one may wait for two others. */
+const openDeadline: Deadline = { minMs: 25_000, roundTrips: 12, maxMs: 60_000 };
+/** A host that is back from a restore must be noticed within a minute (MAIL27). */
+const retryMsMax = 30_000;
 /** After one to two times this long, so that a server's restart does not bring all devices back at once. */
 const reconnectMs = 2000;
 
@@ -28,6 +33,9 @@ export class MailboxWatch {
   readonly #jobs: Jobs;
   readonly #request: string;
   readonly #events: WatchEvents;
+  readonly #roundTrip = new RoundTripEstimate();
+  /** Sockets in a row that have missed `openDeadline`. */
+  #timeouts = 0;
 
   constructor(platform: Platform, server: string, name: string, events: WatchEvents, signal: AbortSignal) {
     this.server = server;
@@ -43,14 +51,18 @@ export class MailboxWatch {
   }
 
   #connect(): void {
-    void this.#jobs.retry('watching the mailbox', async signal => {
-      await this.#listen();
-      signal.throwIfAborted();
-      if (this.state !== 'open') throw new TransientFailure('the server has not accepted the socket');
-      this.state = 'connecting';
-      this.#events.lost();
-      this.#jobs.after(reconnectMs + this.#platform.random.below(reconnectMs), () => this.#connect());
-    });
+    void this.#jobs.retry(
+      'watching the mailbox',
+      async signal => {
+        await this.#listen();
+        signal.throwIfAborted();
+        if (this.state !== 'open') throw new TransientFailure('the server has not accepted the socket');
+        this.state = 'connecting';
+        this.#events.lost();
+        this.#jobs.after(reconnectMs + this.#platform.random.below(reconnectMs), () => this.#connect());
+      },
+      retryMsMax,
+    );
   }
 
   /** Resolves when the socket has ended. */
@@ -58,19 +70,24 @@ export class MailboxWatch {
     const socket = this.#platform.network.servers.openSocket(this.server, this.#request);
     const lifetime = new Jobs(this.#platform, this.#jobs.signal);
     let isAnswered = false;
+    let probedMs: number | undefined;
     const probe = (): void => {
+      if (this.state === 'connecting') this.#timeouts++;
+      probedMs = lifetime.nowMs;
       if (isAnswered) socket.send(this.#request);
       else lifetime.cancel();
       isAnswered = false;
       lifetime.after(probeEveryMs, probe);
     };
-    lifetime.after(probeEveryMs, probe);
+    lifetime.after(deadlineMs(openDeadline, this.#roundTrip.ms, this.#timeouts), probe);
     socket.onclose = () => lifetime.cancel();
     socket.onmessage = ({ data }) => {
       const announcement = decodeAnnouncement(String(data));
       if (announcement !== undefined) this.#events.announced(announcement);
       if (data !== watchingText) return;
       isAnswered = true;
+      this.#timeouts = 0;
+      if (probedMs !== undefined) this.#roundTrip.sample(lifetime.nowMs - probedMs);
       if (this.state === 'open') return;
       this.state = 'open';
       this.#events.opened();

@@ -6,15 +6,14 @@
  * - An expected failure (`failures.ts`) is retried with exponential backoff.
  * - Any other error is reported with its cause, and then retried too: a program must not crash or stall.
  */
+import { backoffMs, type Backoff } from '../../base/backoff.ts';
 import { isExpected, JobFailure } from './failures.ts';
 import type { System } from './platform.ts';
 
-const backoffMsMin = 2000;
-const backoffMsMax = 60_000;
+const backoff: Backoff = { firstMs: 2000, maxMs: 60_000 };
 
 /** After this many failures in a row. */
-export const backoffMs = (failures: number): number =>
-  Math.min(backoffMsMax, backoffMsMin * 2 ** (failures - 1));
+export const retryDelayMs = (failures: number): number => backoffMs(backoff, failures - 1);
 
 export type JobSystem = Pick<System, 'after' | 'clock' | 'reportError'>;
 /** Work that waits must check `signal` before it acts again. */
@@ -83,11 +82,11 @@ export class Jobs {
   }
 
   /** Runs `work` until it succeeds. Never settles if it is cancelled first. */
-  async retry<Value>(name: string, work: Work<Value>, delayMsMax = backoffMsMax): Promise<Value> {
+  async retry<Value>(name: string, work: Work<Value>, delayMsMax = backoff.maxMs): Promise<Value> {
     for (let failures = 1; ; failures++) {
       const attempt = await this.attempt(name, work);
       if (attempt.ok) return attempt.value;
-      const delayMs = Math.min(delayMsMax, backoffMs(failures));
+      const delayMs = Math.min(delayMsMax, retryDelayMs(failures));
       await new Promise<void>(resolve => void this.after(delayMs, resolve));
     }
   }
@@ -102,7 +101,7 @@ export class Jobs {
     this.#polled.set(name, { dueMs: Infinity, failures });
     const ended = ({ ok }: Attempt<unknown>): void => {
       const inARow = ok ? 0 : failures + 1;
-      this.#polled.set(name, { dueMs: this.nowMs + (ok ? restMs : backoffMs(inARow)), failures: inARow });
+      this.#polled.set(name, { dueMs: this.nowMs + (ok ? restMs : retryDelayMs(inARow)), failures: inARow });
     };
     queueMicrotask(() => void this.attempt(name, work).then(ended));
   }
@@ -140,7 +139,7 @@ export class RecurringJob {
       this.#clearTimer();
       const { ok } = await this.#jobs.attempt(this.#name, this.#work);
       this.#failures = ok ? 0 : this.#failures + 1;
-      if (!ok) this.runIn(backoffMs(this.#failures));
+      if (!ok) this.runIn(retryDelayMs(this.#failures));
     });
     return this.#next;
   }

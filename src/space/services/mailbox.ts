@@ -5,6 +5,7 @@
  * A device looks into the mailbox even if its copy of the space has none: the news that somebody has
  * switched it on may be waiting there. It uploads only while the space says so.
  */
+import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { GuestEndings } from '../../guests/members/endings.ts';
 import type { Request } from '../../mailbox/messages.ts';
@@ -25,7 +26,7 @@ import { endsWithin, within } from '../until.ts';
 /** Closing lets a step of archiving go on this long. A script may never stay for longer. */
 const archivedWithinMs = 2000;
 /** How long making a lock, or closing, waits for the mailbox: a slow host must prevent neither. */
-const catchUpMs = 10_000;
+const catchUpDeadline: Deadline = { minMs: 10_000, roundTrips: 12, maxMs: 60_000 };
 
 /** Everything that belongs to one replica and its key. */
 interface KeySession {
@@ -90,6 +91,10 @@ export class MailboxService implements Mailbox, Service {
   get host(): Readonly<Pick<MailboxConnection, 'fetchedFrom' | 'keptDays' | 'watchable'>> {
     return this.#shared.connection;
   }
+  /** @internal It does not double: the requests go on, and their late answers lengthen it. */
+  get catchUpMs(): number {
+    return deadlineMs(catchUpDeadline, this.#shared.connection.roundTrip.ms);
+  }
   /** The ids of the mailbox's parts, as last listed. */
   get partIds(): string[] {
     return this.#session.exchange.opened?.exchange.parts.map(({ id }) => id) ?? [];
@@ -115,7 +120,7 @@ export class MailboxService implements Mailbox, Service {
   /** Like `sync`, but it waits only some seconds. `status` says how far it has come. */
   async catchUp(): Promise<void> {
     if (this.#shared.connection.isOffered === false) return;
-    if (await endsWithin(this.#runtime.platform, catchUpMs, this.#round())) return;
+    if (await endsWithin(this.#runtime.platform, this.catchUpMs, this.#round())) return;
     this.#session.exchange.isFetched = false;
     this.#updateStatus();
   }
@@ -205,13 +210,13 @@ export class MailboxService implements Mailbox, Service {
     const { driver, platform } = runtime;
     if (this.#isClosed) return;
     // Only the next replica can leave a new lock in the old mailbox.
-    await within(platform, catchUpMs, driver, () => runtime.mustReopen || !runtime.locks.state.isMoving);
+    await within(platform, this.catchUpMs, driver, () => runtime.mustReopen || !runtime.locks.state.isMoving);
     const { isCurrent, isLockPending, keepsEarlier } = this.#status;
     if (isLockPending || keepsEarlier || (!isCurrent && (setting.uploads || options.isOnByDefault)))
       await this.catchUp();
     const { exchange, schedule } = this.#session;
     if (exchange.isFetched && this.isSending && exchange.opened?.files.isDelivered(() => false) === false)
-      await within(platform, catchUpMs, driver, () => !this.isSending);
+      await within(platform, this.catchUpMs, driver, () => !this.isSending);
     // The round that has sent the last file also empties the earlier mailbox.
     if (exchange.isFetched && this.#status.keepsEarlier && this.#status.isCurrent) await this.catchUp();
     if (runtime.replica.history !== undefined)

@@ -3,6 +3,7 @@
  * states, of which only the latest counts. On a direct link the handshake has proven who sent them.
  * Members without one get them through `Forwarding`. See docs/protocols/transient.md.
  */
+import { backoffMs } from '../../base/backoff.ts';
 import { equalBytes, utf8 } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Value } from '../../crdt/value.ts';
@@ -29,7 +30,7 @@ const statesGapMs = 50;
 /** Every member verifies every forwarded packet, so these states are sent less often. */
 const forwardedGapMs = 250;
 /** An envelope can be lost while the overlay changes, so states are repeated, with pauses that double. */
-const repeatMs = { first: 1000, most: 30_000 };
+const repeatBackoff = { firstMs: 1000, maxMs: 30_000 };
 /** The two lengths of a state in a packet, at most. */
 const stateHeadBytes = 4;
 
@@ -106,7 +107,7 @@ export class Transient {
   /** The last states of the members that forward theirs. */
   readonly #forwarded = new Map<ReplicaId, { readonly session: string; states: States }>();
   /** When our states are forwarded next, and which sessions were present last time. Undefined until we have one. */
-  #repeat: { reached: Set<string | undefined>; atMs: number; pauseMs: number } | undefined;
+  #repeat: { reached: Set<string | undefined>; atMs: number; count: number } | undefined;
   readonly #optional = new Map<string, Uint8Array>();
   #own = new Map<string, Uint8Array>();
   #isClosed = false;
@@ -157,7 +158,7 @@ export class Transient {
     if (value !== undefined && isOptional) this.#optional.set(topic, encodeValue(value));
     else this.#optional.delete(topic);
     if (this.#isClosed) return;
-    this.#repeat = { reached: new Set(), atMs: 0, pauseMs: 0 };
+    this.#repeat = { reached: new Set(), atMs: 0, count: 0 };
     this.#following.request();
     for (const neighbour of this.#neighbours.values()) neighbour.due ??= 'states';
     this.#sending.request();
@@ -265,8 +266,8 @@ export class Transient {
     const distant = this.#distant();
     const hasNewcomer = distant.some(({ session }) => !repeat.reached.has(session));
     if (distant.length === 0 || (!hasNewcomer && nowMs < repeat.atMs)) return;
-    const pauseMs = hasNewcomer ? repeatMs.first : Math.min(repeatMs.most, 2 * repeat.pauseMs);
-    this.#repeat = { reached: present, pauseMs, atMs: nowMs + pauseMs };
+    const count = hasNewcomer ? 0 : repeat.count + 1;
+    this.#repeat = { reached: present, count, atMs: nowMs + backoffMs(repeatBackoff, count) };
     this.#forward(forwarding =>
       forwarding.send(encodePacket({ type: 'states', states: this.#sentStates() }), []),
     );

@@ -1,8 +1,10 @@
 /** A device's visit to a vault: it finds the vault in its room, and asks one thing at a time. */
 import { concatBytes } from '../../base/bytes.ts';
+import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { vaultPieceBytesMax } from '../../base/limits.ts';
 import type { LinkId } from '../../net/transport.ts';
+import { longestRoundTripMs } from '../../net/webrtc/server-round-trips.ts';
 import {
   decodeAnswer,
   encodeMessage,
@@ -15,7 +17,7 @@ import {
 import { mayBeVault, openRoom, type Network, type Room, type Signer } from './room.ts';
 
 /** Enough for a direct link to fail, and for one through the server to stand in. */
-const reachedWithinMs = 25_000;
+const reachDeadline: Deadline = { minMs: 25_000, roundTrips: 24, maxMs: 120_000 };
 /** A second server, or a vault that is changing rooms, may be this much later than the first. */
 const emptyForMs = 1500;
 /** For one piece on a slow line, or for a slow disk to take a large file. */
@@ -68,8 +70,9 @@ export class Visit {
     work: (visit: Visit) => Promise<T>,
   ): Promise<T> {
     const room = await openRoom(network, to.key, as, 'device');
+    const withinMs = deadlineMs(reachDeadline, longestRoundTripMs(network.signalingUrls));
     try {
-      return await work(new Visit(room, await findVault(room, to, signal), signal));
+      return await work(new Visit(room, await findVault(room, to, withinMs, signal), signal));
     } finally {
       room.close();
     }
@@ -124,8 +127,13 @@ export class Visit {
   }
 }
 
-function findVault({ mesh }: Room, to: Destination, signal: AbortSignal): Promise<[LinkId, ReplicaId]> {
-  return outcome(signal, reachedWithinMs, 'away', (resolve, fail) => {
+function findVault(
+  { mesh }: Room,
+  to: Destination,
+  withinMs: number,
+  signal: AbortSignal,
+): Promise<[LinkId, ReplicaId]> {
+  return outcome(signal, withinMs, 'away', (resolve, fail) => {
     const candidates = new Set<LinkId>();
     let emptiness: ReturnType<typeof setTimeout> | undefined;
     const watchEmptiness = (): void => {

@@ -58,6 +58,9 @@ export interface Refusal {
   readonly reason: string;
 }
 
+/** A refused page asks for the reason within this time. */
+const refusalRememberedMs = 15_000;
+
 export class Admission {
   readonly sockets: Tally;
   readonly connections: Tally;
@@ -66,9 +69,13 @@ export class Admission {
   readonly #origins: readonly string[];
   readonly #upgrades: TokenBuckets;
   readonly #requests: TokenBuckets;
+  /** When a limit last refused a socket of each address, the earliest first. */
+  readonly #refusedMs = new Map<string, number>();
+  readonly #addressesMax: number;
 
   constructor({ limits, origins, trustedHops }: AdmissionOptions) {
     this.#origins = origins;
+    this.#addressesMax = limits.addresses;
     this.sockets = new Tally(limits.sockets, limits.socketsPerAddress);
     // Behind a proxy all connections have the proxy's address.
     const connectionsPerAddress = trustedHops > 0 ? Infinity : limits.httpConnectionsPerAddress;
@@ -104,9 +111,25 @@ export class Admission {
     return this.#roomFor(address, nowMs);
   }
 
+  /** For limits that may have room again when the page asks, or that depend on its room. */
+  noteRefusal(address: string, nowMs: number): void {
+    this.#refusedMs.delete(address);
+    this.#refusedMs.set(address, nowMs);
+    const [earliest = ''] = this.#refusedMs.keys();
+    if (this.#refusedMs.size > this.#addressesMax) this.#refusedMs.delete(earliest);
+  }
+
+  /** Whether a limit explains why a socket of this address has failed. */
+  isLimited(address: string, nowMs: number): boolean {
+    const isRecent = nowMs - (this.#refusedMs.get(address) ?? -Infinity) < refusalRememberedMs;
+    return isRecent || this.sockets.refusal(address) !== undefined;
+  }
+
   #roomFor(address: string, nowMs: number): Refusal | undefined {
-    if (this.#upgrades.take(address, 1, nowMs) > 0)
+    if (this.#upgrades.take(address, 1, nowMs) > 0) {
+      this.noteRefusal(address, nowMs);
       return { status: '429 Too Many Requests', reason: 'too fast' };
+    }
     const full = this.sockets.refusal(address);
     return full === undefined ? undefined : { status: '503 Service Unavailable', reason: full };
   }

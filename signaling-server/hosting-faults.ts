@@ -23,7 +23,7 @@ const quoted = (said: string | undefined): string =>
   /^[\w.:/[\]-]{1,300}$/.test(said ?? '') ? (said ?? '') : '(unreadable)';
 
 export interface HostingFaultsOptions {
-  readonly admission: Pick<Admission, 'isWelcome' | 'sockets'>;
+  readonly admission: Pick<Admission, 'isWelcome' | 'isLimited'>;
   /** Whether the operator has named origins. */
   readonly hasOrigins: boolean;
   readonly trustedHops?: number;
@@ -49,7 +49,7 @@ export class HostingFaults {
   }
 
   /** Looks at a request that is no upgrade. True if it was for `/signal`, and is answered. */
-  request(request: IncomingMessage, response: ServerResponse, address: string): boolean {
+  request(request: IncomingMessage, response: ServerResponse, address: string, nowMs: number): boolean {
     const [path = '', query] = (request.url ?? '').split('?', 2);
     const { headers } = request;
     const { trustedHops = 0 } = this.#options;
@@ -82,7 +82,7 @@ export class HostingFaults {
       return true;
     }
     const origin = new URLSearchParams(query).get('origin') ?? undefined;
-    const isFull = this.#options.admission.sockets.refusal(address) !== undefined;
+    const isFull = this.#options.admission.isLimited(address, nowMs);
     const verdict = this.#refusalOf(origin, headers.host) ?? (isFull ? 'full' : 'welcome');
     // Any page may read it: it is for those that are refused.
     answer(response, 200, `peerloom: ${verdict}`, { ...plain, 'access-control-allow-origin': '*' });

@@ -6,17 +6,16 @@
  */
 const limits = {
   /**
-   * WebSockets at the same time: with some 10 KiB each they take 40 MiB, and stay below the usual
-   * limit of open files.
+   * WebSockets at the same time: with some 10 KiB each they take 80 MiB.
    */
-  sockets: 4096,
-  /** Per address: an office behind one NAT, with a tab or two per person. */
-  socketsPerAddress: 256,
+  sockets: 8192,
+  /** Per address: a school behind one NAT. Each of its 1,000 tabs has two to four sockets. */
+  socketsPerAddress: 4096,
   /**
    * Rooms at the same time. Each holds at least one socket, so this matters only to operators who
    * raise `sockets`. y-webrtc's topics have the same bound, and are counted separately.
    */
-  rooms: 4096,
+  rooms: 8192,
   /** Sockets in one of y-webrtc's topics: as many as in a room. Each gets all that is published. */
   subscribersPerTopic: 256,
   /** A socket may subscribe to many topics, but one address must not take them all. */
@@ -31,31 +30,31 @@ const limits = {
    * Connections at the same time that are not WebSockets, or not yet: browsers that load the app,
    * and half-open ones.
    */
-  httpConnections: 2048,
-  /** Per address: the same office opens the app, with six connections per browser. */
-  httpConnectionsPerAddress: 512,
+  httpConnections: 8192,
+  /** Per address: the same school opens the app, with six connections per browser. */
+  httpConnectionsPerAddress: 6144,
 
   /**
-   * Upgrades per address: the office returns all at once when the server does, and then now and
+   * Upgrades per address: the school returns all at once when the server does, and then now and
    * again.
    */
-  upgradesBurst: 256,
-  upgradesPerSecond: 16,
+  upgradesBurst: 4096,
+  upgradesPerSecond: 128,
   /**
    * Requests per address: a first visit makes up to 350, most of them for the offline copy, and a
-   * hundred people may come at the same time.
+   * thousand people may come at the same time.
    */
-  requestsBurst: 35_000,
-  requestsPerSecond: 100,
+  requestsBurst: 400_000,
+  requestsPerSecond: 1000,
   /**
    * Bytes of messages per socket, where each message counts as 1 KiB at least. A newcomer to a full
    * room sends 63 offers and some 1,000 candidates at once. The longest message has to fit.
    */
   messageBytesBurst: 4 * 1024 * 1024,
   messageBytesPerSecond: 128 * 1024,
-  /** The same for all sockets of one address: eight such newcomers at once. */
-  messageBytesPerAddressBurst: 32 * 1024 * 1024,
-  messageBytesPerAddressPerSecond: 2 * 1024 * 1024,
+  /** The same for all sockets of one address: a school, with 128 signals for each tab. */
+  messageBytesPerAddressBurst: 128 * 1024 * 1024,
+  messageBytesPerAddressPerSecond: 4 * 1024 * 1024,
   /**
    * Bytes of relayed frames per socket, where each frame counts as 256 bytes at least. A guest gets
    * a space with some dozen pictures at once, and a larger one at the speed of a poor line.
@@ -76,10 +75,10 @@ const limits = {
   frameBytesInAllPerSecond: 4 * 1024 * 1024,
   /**
    * STUN requests per address: each link gathers from some interfaces, and asks again every ten
-   * seconds.
+   * seconds. A school has 8,000 ends of links.
    */
-  stunBurst: 1000,
-  stunPerSecond: 200,
+  stunBurst: 16_000,
+  stunPerSecond: 1000,
   /**
    * For how many addresses each kind of bucket is remembered, at 100 bytes each. The address that
    * has been quiet longest is forgotten.
@@ -133,12 +132,12 @@ const limits = {
   /** What the operator's disk has to hold at most. */
   mailboxMegabytesInAll: 8192,
   /**
-   * Bytes to and from mailboxes per address, where each request counts as 16 KiB at least: two full
-   * mailboxes at once.
+   * Bytes to and from mailboxes per address, where each request counts as 16 KiB at least: each tab
+   * of a school fetches a small space at once, and then makes a request every two seconds.
    */
-  mailboxBytesBurst: 256 * 1024 * 1024,
-  mailboxBytesPerSecond: 1024 * 1024,
-  /** Requests and answers in memory at the same time. */
+  mailboxBytesBurst: 768 * 1024 * 1024,
+  mailboxBytesPerSecond: 8 * 1024 * 1024,
+  /** Requests and answers in memory at the same time. An address that holds half of it gets no more. */
   mailboxBufferedBytes: 64 * 1024 * 1024,
   /** A mailbox is deleted after this long without a visit: a club's summer break is shorter. */
   mailboxDays: 60,
@@ -147,5 +146,22 @@ const limits = {
 };
 
 export const defaultLimits = Object.freeze(limits);
+
+/**
+ * The defaults with an operator's changes. A lower total lowers the share of one address too, so that it cannot take all,
+ * but not below what a class needs.
+ * @param {Partial<ServerLimits>} changes
+ * @returns {ServerLimits}
+ */
+export function limitsWith(changes) {
+  const { sockets, rooms, httpConnections } = { ...limits, ...changes };
+  const share = (usual, least, part) => Math.min(usual, Math.max(least, Math.floor(part)));
+  return {
+    ...limits,
+    socketsPerAddress: share(limits.socketsPerAddress, 256, Math.min(sockets, rooms) / 2),
+    httpConnectionsPerAddress: share(limits.httpConnectionsPerAddress, 512, 0.75 * httpConnections),
+    ...changes,
+  };
+}
 
 /** @typedef {typeof defaultLimits} ServerLimits */

@@ -41,8 +41,14 @@ const detailsMax = 32;
 
 export class Metrics {
   readonly #families = new Map<Family, Map<string, number>>();
+  readonly #counted: ((family: Family, detail: string) => void) | undefined;
+
+  constructor(counted?: (family: Family, detail: string) => void) {
+    this.#counted = counted;
+  }
 
   add(family: Family, detail = '', amount = 1): void {
+    this.#counted?.(family, detail);
     const counts = this.#families.get(family) ?? new Map<string, number>();
     this.#families.set(family, counts);
     const kept = counts.has(detail) || counts.size < detailsMax ? detail : 'other';

@@ -42,6 +42,8 @@ const closePolicy = 1008;
 /** Refusals after which the socket stays open. */
 type Fault = 'malformed' | 'not-joined' | 'too-fast' | 'relay-off' | 'relay-full';
 
+const limitReasons = new Set<RefusedReason>(['server-full', 'room-full', 'too-fast']);
+
 /** A wait as the protocol allows it. */
 const patience = (waitMs: number): number => Math.min(Math.ceil(waitMs), retryAfterMsMax);
 
@@ -149,6 +151,8 @@ export class RelaySocket implements Member {
 
   /** Says why, and when to come back if that is known, and closes the socket. */
   refuse(reason: RefusedReason, retryAfterMs?: number): void {
+    const { admission, nowMs } = this.#settings;
+    if (limitReasons.has(reason)) admission.noteRefusal(this.address, nowMs());
     this.#tell(reason, retryAfterMs);
     this.#left();
     this.#socket.close(reason === 'shutting-down' ? closeNormal : closePolicy, reason);

@@ -25,6 +25,7 @@ import { WebSocketServer } from 'ws';
 import { publicAddressHeader, signalingPath, signalingTextBytesMax } from '../src/net/signaling.ts';
 import { callerOf, isLoopback, originOf } from './addresses.ts';
 import { Admission, type Refusal } from './admission.ts';
+import { limitLog } from './limit-log.ts';
 import { OtherServers } from './other-servers.ts';
 import { Metrics } from './metrics.ts';
 import { answerVitals, isVitalsPath, type MailboxHealth } from './endpoints.ts';
@@ -32,13 +33,14 @@ import { FrameBuckets } from './frame-buckets.ts';
 import { hostNameOf, securityHeaders } from './headers.ts';
 import { HostingFaults } from './hosting-faults.ts';
 import { IceServers, type IceOptions } from './ice-servers.ts';
-import { defaultLimits, type ServerLimits } from './limits.mjs';
+import { limitsWith, type ServerLimits } from './limits.mjs';
 import { PlainConnections } from './plain-connections.ts';
 import type { MailboxWatchers, RelaySettings } from './relay.ts';
 import { Relays } from './relays.ts';
 import { Rooms } from './rooms.ts';
 import { answer, StaticFiles } from './static.ts';
 import { startStun } from './stun.ts';
+import { throttledLog } from './throttled-log.ts';
 import { Topics } from './y-webrtc/topics.ts';
 import { addTls, redirectToHttps, type KeyPair } from './tls-port.ts';
 
@@ -142,15 +144,16 @@ export interface SignalingServer {
 
 /** Rejects with Node's own error if the port is not available (`code` EADDRINUSE, EACCES …). */
 export async function createSignalingServer(options: SignalingServerOptions): Promise<SignalingServer> {
-  const limits: ServerLimits = { ...defaultLimits, ...options.limits };
-  const metrics = new Metrics();
+  const limits = limitsWith(options.limits ?? {});
+  const nowMs = (): number => performance.now();
+  const log = throttledLog({ warn: options.warn, nowMs });
+  const metrics = new Metrics(limitLog(limits, log));
   const rooms = new Rooms(limits.rooms);
   const topics = options.withoutYWebrtc === true ? undefined : new Topics(limits);
   const trustedHops = options.trustedHops ?? 0;
   const admission = new Admission({ limits, origins: options.origins ?? [], trustedHops });
   const tls = options.tls !== undefined;
   const files = new StaticFiles(options.distDir, new OtherServers(options.also ?? []));
-  const nowMs = (): number => performance.now();
   const frames = options.withoutRelay === true ? undefined : new FrameBuckets(limits);
   const parts = { rooms, topics, frames, metrics, limits, nowMs };
   const cluster = options.createCluster?.(parts);
@@ -193,7 +196,9 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     if (refusal !== undefined) {
       metrics.add('requestsRefused', refusal.reason);
       const status = Number.parseInt(refusal.status, 10);
-      answer(response, status, 'Not now.', { ...headers, 'retry-after': '5', connection: 'close' });
+      // Released pages know the short answer (src/net/webrtc/server-check.ts). The long one is for a person.
+      const sentence = draining || request.url?.startsWith(signalingPath) ? 'Not now.' : tooManyRequests;
+      answer(response, status, sentence, { ...headers, 'retry-after': '5', connection: 'close' });
       return;
     }
     if (needsHttps(request)) {
@@ -210,7 +215,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       onOffer(push, request, response, address);
       return;
     }
-    if (faults.request(request, response, address)) return;
+    if (faults.request(request, response, address, nowMs())) return;
     files.serve(request, response).catch(() => {
       metrics.add('failures', 'static');
       if (response.headersSent) response.destroy();
@@ -385,6 +390,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
 }
 
 const closeGraceMs = 200;
+const tooManyRequests = 'This server has had too many requests from your network. Try again in a minute.';
 const leaving: Refusal = { status: '503 Service Unavailable', reason: 'draining' };
 const notHere: Refusal = { status: '404 Not Found', reason: 'path' };
 

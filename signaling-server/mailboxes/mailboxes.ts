@@ -24,6 +24,7 @@ import {
   versionHeader,
 } from '../../src/mailbox/messages.ts';
 import type { MailboxHost, MailboxParts } from '../server.ts';
+import { throttledLog, type Log } from '../throttled-log.ts';
 import { TokenBuckets } from '../token-buckets.ts';
 import { hashing, MailboxFolder, type StoredPart } from './folder.ts';
 import { deltaOf, digestOf } from '../../src/mailbox/list-delta.ts';
@@ -56,8 +57,6 @@ const limitNames: Readonly<Partial<Record<Refusal, string>>> = {
   'address-full': 'mailboxMegabytesPerAddress',
   'host-full': 'mailboxMegabytesInAll',
 };
-/** Anybody can cause refusals, so the same line is logged no more often than this. */
-const logEveryMs = 60_000;
 /** Anybody can ask for the server's health, so the disk is asked no more often than this. */
 const probeEveryMs = 1000;
 const refused = (reason: Refusal): Answer => ({ type: 'refused', reason });
@@ -82,9 +81,11 @@ export class Mailboxes implements MailboxHost {
   readonly #putting = new Map<string, Promise<unknown>>();
   /** Stored bytes, as of the last sweep and this process's puts since. */
   #used = { all: 0, byPayer: new Map<string, number>() };
-  readonly #loggedMs = new Map<string, number>();
+  readonly #log: Log;
   #probed: { readonly atMs: number; readonly failure: Promise<string | undefined> } | undefined;
   #bufferedBytes = 0;
+  /** By address. Uploads may be slow, so one address could otherwise hold all of the memory. */
+  readonly #bufferedBytesOf = new Map<string, number>();
   #sweeping: NodeJS.Timeout | undefined;
 
   constructor(folder: Folder, parts: MailboxParts, wallMs = () => Date.now(), isSigned = verifyEd25519) {
@@ -92,6 +93,7 @@ export class Mailboxes implements MailboxHost {
     this.watchers = new Watchers(parts.bus);
     this.#folder = folder;
     this.#parts = parts;
+    this.#log = throttledLog(parts);
     this.#wallMs = wallMs;
     this.#verify = isSigned;
     this.#rate = new TokenBuckets({ burst, perSecond }, addresses);
@@ -133,11 +135,13 @@ export class Mailboxes implements MailboxHost {
   async serve(request: IncomingMessage, response: ServerResponse, address: string): Promise<void> {
     const { limits, nowMs } = this.#parts;
     let spent = 0;
+    let isMemoryFull = false;
     const closed = new Promise(resolve => response.once('close', resolve));
     const spend: Spend = bytes => {
-      if (this.#bufferedBytes + bytes > limits.mailboxBufferedBytes) return false;
-      if (this.#rate.take(address, bytes, nowMs()) > 0) return false;
-      this.#bufferedBytes += bytes;
+      const hasHalf = (this.#bufferedBytesOf.get(address) ?? 0) - spent > limits.mailboxBufferedBytes / 2;
+      isMemoryFull = hasHalf || this.#bufferedBytes + bytes > limits.mailboxBufferedBytes;
+      if (isMemoryFull || this.#rate.take(address, bytes, nowMs()) > 0) return false;
+      this.#buffer(address, bytes);
       spent += bytes;
       return true;
     };
@@ -146,7 +150,7 @@ export class Mailboxes implements MailboxHost {
       return refused('disk');
     });
     const body = encodeAnswer(answer);
-    if (answer.type === 'refused') this.#refused(answer.reason);
+    if (answer.type === 'refused') this.#refused(answer.reason, isMemoryFull);
     response.writeHead(answer.type === 'refused' ? statuses[answer.reason] : 200, {
       'content-type': 'application/octet-stream',
       'content-length': body.length,
@@ -157,14 +161,21 @@ export class Mailboxes implements MailboxHost {
     });
     response.end(body);
     await closed;
-    this.#bufferedBytes -= spent;
+    this.#buffer(address, -spent);
   }
 
-  #refused(reason: Refusal): void {
+  #buffer(address: string, bytes: number): void {
+    const own = (this.#bufferedBytesOf.get(address) ?? 0) + bytes;
+    this.#bufferedBytes += bytes;
+    if (own > 0) this.#bufferedBytesOf.set(address, own);
+    else this.#bufferedBytesOf.delete(address);
+  }
+
+  #refused(reason: Refusal, isMemoryFull: boolean): void {
     this.#parts.metrics.add('requestsRefused', `mailbox: ${reason}`);
     // A device that has not seen a lock fetches it and goes on. A disk error has its own line.
     if (reason === 'unseen-lock' || reason === 'disk') return;
-    const limit = limitNames[reason];
+    const limit = isMemoryFull ? 'mailboxBufferedBytes' : limitNames[reason];
     this.#log(
       `A mailbox request was refused: ${reason}.${limit === undefined ? '' : ` --limit ${limit}=NUMBER raises that limit.`}`,
     );
@@ -173,12 +184,6 @@ export class Mailboxes implements MailboxHost {
   #diskFailed(error: unknown): void {
     this.#parts.metrics.add('failures', 'mailboxes');
     this.#log(`The mailboxes’ disk has failed: ${(error as NodeJS.ErrnoException).code ?? 'unknown error'}.`);
-  }
-  #log(line: string): void {
-    const { nowMs, warn } = this.#parts;
-    if (nowMs() - (this.#loggedMs.get(line) ?? -Infinity) < logEveryMs) return;
-    this.#loggedMs.set(line, nowMs());
-    warn?.(line);
   }
 
   async #receive(message: IncomingMessage, address: string, spend: Spend): Promise<Answer> {

@@ -1,10 +1,13 @@
 /** Notices about this browser and its server, whichever space is open. */
+import { faultOf } from '../../net/webrtc/server-check.ts';
+import { questionDeadlineMs } from '../../net/webrtc/server-round-trips.ts';
 import { Jobs, RecurringJob } from '../../space/runtime/jobs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { findRedirect, fromServerHref } from '../offline/redirects.ts';
 import { noticeBeside, type Notice } from '../safety/ws-notice.ts';
+import { pageServers } from '../session/page-servers.ts';
 import { findPublicRoot } from '../session/public-root.ts';
 import { settingsHref } from '../session/route.ts';
 import { isSafariTab } from '../session/safari.ts';
@@ -13,6 +16,8 @@ import { words } from './browser-words.ts';
 import { askName, needsName } from '../people/name-question.ts';
 
 const askServerEveryMs = 60_000;
+/** A server that restarts is back sooner. */
+const askWhyAfterMs = 6000;
 const safariWarnedKey = 'peerloom-safari-warned';
 
 type Show = (notice: Notice | undefined) => void;
@@ -24,6 +29,7 @@ export function watchBrowser(session: SpaceSession, runtime: SpaceRuntime, besid
   watchOtherTabs(session, runtime, lineBeside(beside));
   watchName(session, runtime, lineBeside(beside));
   watchRedirects(session, jobs, lineBeside(beside));
+  watchLimits(session, jobs, lineBeside(beside));
   void jobs.attempt('checking the storage', () => warnOfSafari(lineBeside(beside)));
 }
 
@@ -81,6 +87,27 @@ function watchRedirects(session: SpaceSession, jobs: Jobs, show: Show): void {
   for (const type of ['visibilitychange', 'online'])
     addEventListener(type, () => void job.run(), { signal: jobs.signal });
   void job.run();
+}
+
+/** A refused socket looks like a server that is down, so the page asks why. */
+function watchLimits(session: SpaceSession, jobs: Jobs, show: Show): void {
+  const isUnreachable = (): boolean => session.status().signaling === 'unreachable';
+  const ask = (url: string) => faultOf(url, location.origin, AbortSignal.timeout(questionDeadlineMs([url])));
+  const job = new RecurringJob(jobs, 'asking the server for its limits', async () => {
+    const faults = isUnreachable() ? await Promise.all(pageServers().map(ask)) : [];
+    if (!isUnreachable()) return;
+    show(faults.includes('full') ? { ...words.full, urgency: 'news', answered: () => undefined } : undefined);
+    job.runIn(askServerEveryMs);
+  });
+  let wasUnreachable = false;
+  const update = (): void => {
+    if (isUnreachable() === wasUnreachable) return;
+    wasUnreachable = !wasUnreachable;
+    if (wasUnreachable) job.runIn(askWhyAfterMs);
+    else show(undefined);
+  };
+  jobs.signal.addEventListener('abort', session.subscribe(update));
+  update();
 }
 
 async function warnOfSafari(show: Show): Promise<void> {

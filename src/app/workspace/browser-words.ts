@@ -22,6 +22,11 @@ export const words = {
     no: 'Later',
     yes: 'Sign in',
   },
+  full: {
+    title: 'The server is full, so you can’t meet the others yet.',
+    about: 'Peerloom keeps trying. If it lasts, ask the server’s host to raise its limit.',
+    yes: 'Dismiss',
+  },
   name: {
     title: 'The others don’t know who you are yet.',
     about: 'Your name appears beside what you write.',

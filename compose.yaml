@@ -4,7 +4,8 @@ services:
     build: .
     restart: unless-stopped
     ports:
-      - '8080:8080'
+      # Behind a proxy on this machine, set PEERLOOM_PUBLISH=127.0.0.1:8080. Otherwise callers can go around it, and name any address.
+      - '${PEERLOOM_PUBLISH:-8080}:8080'
       - '8080:8080/udp'
     environment:
       # The link of a space to keep a copy of, from the app's Share; several with spaces between. Without it nothing is kept.
@@ -12,6 +13,10 @@ services:
       # /home/node/data/mailboxes offers mailboxes: docs/hosting.md.
       PEERLOOM_MAILBOXES: ${PEERLOOM_MAILBOXES:-}
       PEERLOOM_TRUSTED_HOPS: ${PEERLOOM_TRUSTED_HOPS:-0}
+      # mailto:you@example.org turns on notifications: docs/notifications.md.
+      PEERLOOM_PUSH: ${PEERLOOM_PUSH:-}
+      # NAME=NUMBER; several with spaces between.
+      PEERLOOM_LIMIT: ${PEERLOOM_LIMIT:-}
     volumes:
       - copies:/home/node/data
 

@@ -25,6 +25,8 @@ export interface Vitals {
   readonly draining: boolean;
   /** Whether NATS is connected; undefined without `--nats`. */
   readonly nats: boolean | undefined;
+  /** What is wrong between the processes. It is no reason to take one out of service. */
+  readonly problem: string | undefined;
   readonly metrics: Metrics;
 }
 
@@ -32,7 +34,7 @@ export const isVitalsPath = (path = ''): boolean => ['/healthz', '/readyz', '/me
 
 export function answerVitals(path: string | undefined, response: ServerResponse, vitals: Vitals): void {
   const { metrics, ...counts } = vitals;
-  const ok = vitals.mailboxes?.failure === undefined;
+  const ok = vitals.mailboxes?.failure === undefined && vitals.problem === undefined;
   if (path === '/healthz')
     send(response, 200, 'application/json', `${JSON.stringify({ ok, ...counts, counters: metrics })}\n`);
   else if (path === '/metrics')

@@ -65,7 +65,7 @@ function addressLines({ tls, port }: SignalingServer, { host, trustedHops }: Ser
   ];
 }
 
-async function lanLines({ port }: SignalingServer, { address, tls }: Lan): Promise<string[]> {
+export async function lanLines({ port }: SignalingServer, { address, tls }: Lan): Promise<string[]> {
   const { default: encodeQR } = await import('qr');
   const origin = originOf('https', address, port);
   const others = lanAddresses().filter(other => other !== address);

@@ -3,6 +3,7 @@ import { X509Certificate } from 'node:crypto';
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
+import { unlessDiskFull } from './full-disk.ts';
 import { readKeyPair } from './options.mjs';
 import type { KeyPair } from './tls-port.ts';
 
@@ -36,8 +37,12 @@ export async function lanCertificate(folder: string, address: string): Promise<K
       },
     ],
   });
-  await mkdir(folder, { recursive: true, mode: 0o700 });
-  await writeFile(`${file}.new`, `${made.cert}\n${made.private}`, { mode: 0o600 });
-  await rename(`${file}.new`, file);
+  const store = async (): Promise<void> => {
+    await mkdir(folder, { recursive: true, mode: 0o700 });
+    await writeFile(`${file}.new`, `${made.cert}\n${made.private}`, { mode: 0o600 });
+    await rename(`${file}.new`, file);
+  };
+  // On a full disk it lasts until the next start.
+  await store().catch(unlessDiskFull);
   return { cert: made.cert, key: made.private };
 }

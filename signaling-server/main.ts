@@ -4,13 +4,16 @@
  */
 import { dirname, join } from 'node:path';
 import process from 'node:process';
+import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
+import { isDiskFull } from './full-disk.ts';
+import { lanCheckMs, lanCheckOf } from './lan-changes.ts';
 import { listenFailure, readOptions, usage, version, type ServerOptions } from './options.mjs';
 import { createSignalingServer, type SignalingServer, type SignalingServerOptions } from './server.ts';
 import { writeStaticFolder } from './static-folder.ts';
 import { errorMessage } from '../src/base/errors.ts';
-import { greeting, isEverywhere, lanAddresses, type Lan } from './greeting.ts';
+import { greeting, isEverywhere, lanAddresses, lanLines, type Lan } from './greeting.ts';
 import { isLoopback } from './addresses.ts';
 import { lanCertificate } from './lan.ts';
 import { renewalCheckMs, renewalOf } from './renewal.ts';
@@ -24,6 +27,8 @@ import type { KeyPair } from './tls-port.ts';
 setFlagsFromString('--semi-space-growth-factor=1');
 
 const distDir = join(dirname(dirname(fileURLToPath(import.meta.url))), 'dist');
+
+const keepAgainMs = 10_000;
 
 const say = (line: string): void => {
   process.stdout.write(`${line}\n`);
@@ -91,9 +96,12 @@ async function main(): Promise<void> {
   }
   say(await greeting(server, read.value, lan));
   followRenewals(server, read.value);
-  const keeping = keepSpaces(server, read.value);
+  if (lan) followLan(server, read.value, lan);
+  const stopping = new AbortController();
+  const keeping = keepSpaces(server, read.value, stopping.signal);
   const close = async (): Promise<void> => {
     say('Stopping. Browsers will reconnect when the server is back.');
+    stopping.abort();
     const household = await keeping;
     await household?.close();
     await server.close();
@@ -175,16 +183,28 @@ async function writeApp(folder: string, { also }: ServerOptions): Promise<void> 
 }
 
 /** What `--keep` asks for. Most servers keep nothing, and load none of this code. */
-async function keepSpaces(server: SignalingServer, { keep: links, dataDir, filesMax }: ServerOptions) {
+async function keepSpaces(
+  server: SignalingServer,
+  { keep: links, dataDir, filesMax }: ServerOptions,
+  signal: AbortSignal,
+) {
   if (links.length === 0) return undefined;
   try {
     const { missingNative } = await import('../headless/natives.ts');
     const missing = await missingNative();
     if (missing !== undefined) throw new Error(missing);
     const { Household } = await import('../headless/household.ts');
-    return await Household.open({ links, dataDir, filesMax, server, log: { say, warn } });
+    for (let tries = 0; ; tries++) {
+      try {
+        return await Household.open({ links, dataDir, filesMax, server, log: { say, warn } });
+      } catch (error) {
+        if (!isDiskFull(error)) throw error;
+        if (tries === 0) warn(`--keep: the disk of ${dataDir} is full. The copy starts once there is room.`);
+      }
+      await wait(keepAgainMs, undefined, { signal });
+    }
   } catch (error) {
-    fail(errorMessage(error));
+    if (!signal.aborted) fail(errorMessage(error));
     return undefined;
   }
 }
@@ -204,6 +224,23 @@ async function lanOf({ host, tls, dataDir }: ServerOptions): Promise<Lan> {
       );
     }));
   return { address, tls: pair };
+}
+
+function followLan(server: SignalingServer, options: ServerOptions, first: Lan): void {
+  const use = async (address: string | undefined): Promise<void> => {
+    server.useLanAddress(address);
+    if (address === undefined) return;
+    const lan = await lanOf({ ...options, host: address });
+    if (options.tls === undefined) server.useCertificate(lan.tls);
+    say(['The address for phones has changed.', '', ...(await lanLines(server, lan))].join('\n'));
+  };
+  const check = lanCheckOf(first.address, {
+    addresses: lanAddresses,
+    isChosen: !isEverywhere(options.host),
+    use,
+    warn,
+  });
+  setInterval(() => void check(), lanCheckMs).unref();
 }
 
 function followRenewals(server: SignalingServer, { tls, tlsFiles }: ServerOptions): void {

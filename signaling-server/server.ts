@@ -40,7 +40,7 @@ import { Relays } from './relays.ts';
 import { Rooms } from './rooms.ts';
 import { answer, StaticFiles } from './static.ts';
 import { startStun } from './stun.ts';
-import { throttledLog } from './throttled-log.ts';
+import { throttledLog, type Log } from './throttled-log.ts';
 import { Topics } from './y-webrtc/topics.ts';
 import { addTls, redirectToHttps, type KeyPair } from './tls-port.ts';
 
@@ -97,8 +97,10 @@ export interface Cluster {
     publish(subject: string, text: string): unknown;
   };
   /** Connects in the background, and again whenever it has to. */
-  open(): void;
+  open(markers: FolderMarkers | undefined, warn: Log): void;
   isConnected(): boolean;
+  /** A sentence, while the processes do not share one mailbox folder. */
+  folderProblem(): string | undefined;
   close(): Promise<void>;
 }
 
@@ -107,7 +109,14 @@ export type MailboxParts = Pick<RelaySettings, 'metrics' | 'limits' | 'nowMs'> &
   readonly bus?: Cluster['bus'] | undefined;
 };
 
+/** Files by which processes recognise a shared folder. Both resolve to false if the disk fails. */
+export interface FolderMarkers {
+  leave(id: string): Promise<boolean>;
+  has(id: string): Promise<boolean>;
+}
+
 export interface MailboxHost {
+  readonly markers?: FolderMarkers | undefined;
   readonly watchers: MailboxWatchers;
   /** Never rejects. */
   serve(request: IncomingMessage, response: ServerResponse, address: string): Promise<void>;
@@ -130,6 +139,8 @@ export interface SignalingServer {
   unref(): void;
   /** For connections from now on. */
   useCertificate(pair: KeyPair): void;
+  /** Replaces `lanAddress`. Undefined: pages hand out none. */
+  useLanAddress(address: string | undefined): void;
   /**
    * Another way to the relay, for code in this process and only on this computer: a certificate
    * names other hosts. Resolves with its address.
@@ -168,6 +179,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     wallMs: () => Date.now(),
   });
   let draining = false;
+  let { lanAddress } = options;
 
   const needsHttps = ({ socket, headers }: IncomingMessage): boolean =>
     tls &&
@@ -182,6 +194,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       connections: admission.connections.all,
       draining,
       nats: cluster?.isConnected(),
+      problem: cluster?.folderProblem(),
       metrics,
     });
   const onRequest = (request: IncomingMessage, response: ServerResponse): void => {
@@ -205,8 +218,8 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       redirectToHttps(request, response);
       return;
     }
-    if (options.lanAddress !== undefined)
-      response.setHeader(publicAddressHeader, `${originOf('https', options.lanAddress, at.port)}/`);
+    if (lanAddress !== undefined)
+      response.setHeader(publicAddressHeader, `${originOf('https', lanAddress, at.port)}/`);
     if (request.method === 'POST' && request.url === '/mailbox') {
       onOffer(mailboxes, request, response, address);
       return;
@@ -297,7 +310,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     watchers: mailboxes?.watchers,
     wallMs: () => Date.now(),
   };
-  cluster?.open();
+  cluster?.open(mailboxes?.markers, log);
   const relays = new Relays(settings, { below: randomInt });
   const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
     socket.on('error', upgradeFailed);
@@ -382,6 +395,9 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     useCertificate: pair => {
       secure?.setSecureContext(pair);
       faults.useCertificate(pair.cert);
+    },
+    useLanAddress: address => {
+      lanAddress = address;
     },
     openInside,
     close,

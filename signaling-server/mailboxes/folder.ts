@@ -4,10 +4,10 @@
  * processes can share the folder.
  */
 import { createHash, randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import {
   access,
   constants,
-  link,
   mkdir,
   opendir,
   readdir,
@@ -19,8 +19,14 @@ import {
   writeFile,
 } from 'node:fs/promises';
 import { join } from 'node:path';
-import { syncFolder, unlessMissing, writeDurably } from '../../src/space/process/durable-files.ts';
+import {
+  createDurably,
+  syncFolder,
+  unlessMissing,
+  writeDurably,
+} from '../../src/space/process/durable-files.ts';
 import { partIdOf, type Part } from '../../src/mailbox/messages.ts';
+import { unlessDiskFull } from '../full-disk.ts';
 
 export const hashing = { sha256: (bytes: Uint8Array) => createHash('sha256').update(bytes).digest() };
 
@@ -41,23 +47,39 @@ const fileOf = ({ number, id, owner, payer, size, isLock }: StoredPart): string 
 
 export class MailboxFolder {
   readonly #root: string;
-  /** Random, and the same for all processes. */
-  readonly salt: Uint8Array;
+  /** Random, and the same for all processes, once the disk has had room for it. */
+  salt: Uint8Array = randomBytes(32);
+  #isSaltShared = false;
 
-  private constructor(root: string, salt: Uint8Array) {
+  private constructor(root: string) {
     this.#root = root;
-    this.salt = salt;
   }
 
-  /** Rejects with the system's error if the folder cannot be written. */
+  /** Rejects with the system's error if the folder cannot be written, unless the disk is only full. */
   static async open(root: string): Promise<MailboxFolder> {
-    await mkdir(join(root, 'incoming'), { recursive: true, mode: 0o700 });
-    const [drawn, salt] = [incoming(root), join(root, 'salt')];
-    await writeDurably(drawn, incoming(root), randomBytes(32));
-    // This fails if another process was first, and then its salt counts.
-    await link(drawn, salt).catch(() => undefined);
-    await rm(drawn);
-    return new MailboxFolder(root, await readFile(salt));
+    const folder = new MailboxFolder(root);
+    await folder.probe().catch(unlessDiskFull);
+    // The folder itself may not have fitted.
+    await folder.#shareSalt().catch(unlessMissing).catch(unlessDiskFull);
+    return folder;
+  }
+
+  /** If another process was first, its salt counts. */
+  async #shareSalt(): Promise<void> {
+    if (this.#isSaltShared) return;
+    const file = join(this.#root, 'salt');
+    if (!existsSync(file)) await createDurably(file, this.salt);
+    this.salt = await readFile(file);
+    this.#isSaltShared = true;
+  }
+
+  /** An empty file, which is swept an hour after its last renewal. */
+  async leaveMarker(id: string): Promise<void> {
+    await mkdir(join(this.#root, 'incoming'), { recursive: true, mode: 0o700 });
+    await writeFile(join(this.#root, 'incoming', id), '');
+  }
+  async hasMarker(id: string): Promise<boolean> {
+    return (await stat(join(this.#root, 'incoming', id)).catch(unlessMissing)) !== undefined;
   }
 
   /** Rejects if a part could not be stored now. */
@@ -94,6 +116,7 @@ export class MailboxFolder {
       // The operator may have emptied the folder since it was opened.
       for (const folder of ['incoming', name])
         await mkdir(join(this.#root, folder), { recursive: true, mode: 0o700 });
+      await this.#shareSalt();
       await writeDurably(join(this.#root, name, fileOf(part)), beside, bytes);
       await syncFolder(this.#root);
     } catch (error) {
@@ -108,19 +131,20 @@ export class MailboxFolder {
 
   /** A folder's modification time is its last visit. */
   async visit(name: string, wallMs: number): Promise<void> {
-    await utimes(join(this.#root, name), wallMs / 1000, wallMs / 1000).catch(unlessMissing);
+    await utimes(join(this.#root, name), wallMs / 1000, wallMs / 1000)
+      .catch(unlessMissing)
+      .catch(unlessDiskFull);
   }
 
   /** Deletes the mailboxes that were last visited before `expiredMs`, and lists the parts of each other. */
   async *sweep(expiredMs: number): AsyncIterable<StoredPart[]> {
     const isBefore = async (path: string, wallMs: number): Promise<boolean> =>
       ((await stat(path).catch(unlessMissing))?.mtimeMs ?? Infinity) < wallMs;
-    await mkdir(join(this.#root, 'incoming'), { recursive: true, mode: 0o700 });
-    for (const file of await readdir(join(this.#root, 'incoming'))) {
+    for (const file of (await readdir(join(this.#root, 'incoming')).catch(unlessMissing)) ?? []) {
       const path = join(this.#root, 'incoming', file);
       if (await isBefore(path, Date.now() - abandonedMs)) await rm(path, { force: true });
     }
-    for await (const { name } of await opendir(this.#root)) {
+    for await (const { name } of (await opendir(this.#root).catch(unlessMissing)) ?? []) {
       if (!MAILBOX.test(name)) continue;
       const parts = await this.list(name);
       if (await isBefore(join(this.#root, name), expiredMs)) {

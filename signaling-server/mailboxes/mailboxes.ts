@@ -23,7 +23,7 @@ import {
   protocolVersion,
   versionHeader,
 } from '../../src/mailbox/messages.ts';
-import type { MailboxHost, MailboxParts } from '../server.ts';
+import type { FolderMarkers, MailboxHost, MailboxParts } from '../server.ts';
 import { throttledLog, type Log } from '../throttled-log.ts';
 import { TokenBuckets } from '../token-buckets.ts';
 import { hashing, MailboxFolder, type StoredPart } from './folder.ts';
@@ -65,13 +65,14 @@ const refused = (reason: Refusal): Answer => ({ type: 'refused', reason });
 type Spend = (bytes: number) => boolean;
 
 /** The simulator has one in memory. */
-export interface Folder extends Omit<MailboxFolder, 'sweep' | 'probe'> {
+export interface Folder extends Omit<MailboxFolder, 'sweep' | 'probe' | 'leaveMarker' | 'hasMarker'> {
   probe?(): Promise<void>;
   sweep(expiredMs: number): AsyncIterable<StoredPart[]> | Iterable<StoredPart[]>;
 }
 
 export class Mailboxes implements MailboxHost {
   readonly watchers: Watchers;
+  markers: FolderMarkers | undefined;
   readonly #folder: Folder;
   readonly #wallMs: () => number;
   readonly #verify: typeof verifyEd25519;
@@ -100,8 +101,19 @@ export class Mailboxes implements MailboxHost {
   }
 
   static async open(root: string, parts: MailboxParts): Promise<Mailboxes> {
-    const mailboxes = new Mailboxes(await MailboxFolder.open(root), parts);
+    const folder = await MailboxFolder.open(root);
+    const mailboxes = new Mailboxes(folder, parts);
+    const failed = (error: unknown): false => {
+      mailboxes.#diskFailed(error);
+      return false;
+    };
+    mailboxes.markers = {
+      leave: id => folder.leaveMarker(id).then(() => true, failed),
+      has: id => folder.hasMarker(id).catch(failed),
+    };
     await mailboxes.sweep();
+    // Logs a full disk.
+    await mailboxes.#probe();
     mailboxes.#sweeping = setInterval(() => {
       mailboxes.sweep().catch((error: unknown) => mailboxes.#diskFailed(error));
     }, parts.limits.mailboxSweepMs).unref();

@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Cluster, ClusterParts } from '../server.ts';
 import { Bus } from './bus.ts';
+import { FolderCheck } from './folder-check.ts';
 import { SharedRooms } from './shared-rooms.ts';
 import { sharedTopics } from './shared-topics.ts';
 
@@ -27,14 +28,18 @@ export function natsCluster(
     shared.renewDue();
   };
   let renewing: NodeJS.Timeout | undefined;
+  let folders: FolderCheck | undefined;
   return {
     bus,
-    open() {
+    open(markers, warn) {
+      folders = new FolderCheck({ bus, markers, everyMs: rosterEveryMs / 5, nowMs, log: warn });
       renewing = setInterval(renew, Math.min(250, rosterEveryMs / 4)).unref();
       bus.open();
     },
     isConnected: () => bus.isConnected,
+    folderProblem: () => folders?.problem,
     close() {
+      folders?.close();
       clearInterval(renewing);
       return bus.close();
     },

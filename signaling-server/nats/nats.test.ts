@@ -1,10 +1,14 @@
 /** Several servers in this process, and a real nats-server between them. */
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { connect } from '@nats-io/transport-node';
 import { afterEach, beforeEach, describe, expect, test, vi, type TestContext } from 'vitest';
 import { roomPeersMax } from '../../src/base/limits.ts';
 import { encodeClientMessage, type ServerMessage } from '../../src/net/signaling.ts';
 import { alice, ask, bob, carol, Harness, topic, type Client } from '../harness.ts';
 import type { ServerLimits } from '../limits.mjs';
+import { Mailboxes } from '../mailboxes/mailboxes.ts';
 import { readOptions } from '../options.mjs';
 import type { SignalingServer } from '../server.ts';
 import { TopicSocket } from '../y-webrtc/harness.ts';
@@ -286,3 +290,35 @@ test('--nats takes addresses of NATS only, and repeats no password', () => {
       reason: expect.not.stringContaining('secret') as string,
     });
 });
+
+test.for(['a copy of the folder', 'no folder'])(
+  'a process with %s is named in the log and /healthz, and all stay ready',
+  { tags: 'rest' },
+  async (other, context) => {
+    needsNats(context);
+    const nats = await startNats();
+    const root = mkdtempSync(join(tmpdir(), 'peerloom-folders-'));
+    context.onTestFinished(() => rmSync(root, { recursive: true, maxRetries: 5 }));
+    const warn = vi.fn();
+    const start = (name?: string) =>
+      harness.started({
+        warn,
+        limits: { rosterEveryMs: 500 },
+        createCluster: parts => natsCluster([nats.url], parts, () => undefined),
+        ...(name !== undefined && { openMailboxes: parts => Mailboxes.open(join(root, name), parts) }),
+      });
+    const one = await start('shared');
+    await start('shared');
+    await eventually(() => expect(one.metrics.get('natsReceived')).toBeGreaterThan(4));
+    expect(warn).not.toHaveBeenCalled();
+
+    cpSync(join(root, 'shared'), join(root, 'copy'), { recursive: true });
+    const stray = await start(other === 'no folder' ? undefined : 'copy');
+    const problem: unknown = expect.stringContaining('do not share one mailbox folder');
+    await eventually(async () => expect(await health(one)).toMatchObject({ ok: false, problem }));
+    expect(warn).toHaveBeenCalledWith(problem);
+    for (const server of [one, stray]) expect((await ask(server, '/readyz')).status).toBe(200);
+    await stray.close();
+    await eventually(async () => expect(await health(one)).toMatchObject({ ok: true }));
+  },
+);

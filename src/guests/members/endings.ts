@@ -48,5 +48,7 @@ export async function sendEnding(host: Host, { ending }: GuestLink): Promise<voi
   if (!request.ok || request.value.type !== 'put') return;
   const put = request.value;
   const parts = await fetchParts(host, put.token, () => false);
-  if (!parts.some(({ id }) => id === idOf(put))) await store(host, put);
+  // A backup that is copied over the folder puts the view back beside its ending.
+  const own = parts.filter(({ owner, isLock }) => isLock && owner === put.owner);
+  if (own.length !== 1 || own[0]?.id !== idOf(put)) await store(host, put);
 }

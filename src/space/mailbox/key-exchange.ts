@@ -44,6 +44,7 @@ export class KeyExchange {
   /** Undefined until the first round has loaded the adapter and the notes. */
   opened: Opened | undefined;
   readonly #context: MailboxContext;
+  /** See `doubt`. */
   #isInDoubt = true;
 
   constructor(context: MailboxContext) {
@@ -94,7 +95,7 @@ export class KeyExchange {
     }
   }
 
-  /** False if it has failed. */
+  /** False if it has failed, or has found a reason for a whole round. */
   async fetchOnly(): Promise<boolean> {
     const opened = await this.#open();
     const before = opened.exchange.covered;
@@ -102,7 +103,7 @@ export class KeyExchange {
     if (opened.exchange.covered !== before) failure ??= await this.#listFiles(opened);
     await this.#storeNotes(opened);
     this.#context.changed();
-    return failure === undefined;
+    return failure === undefined && !this.#isInDoubt;
   }
 
   /** False if it has failed. The host refuses it if it has a lock that this device has not seen. */
@@ -159,7 +160,8 @@ export class KeyExchange {
       failure = await this.#send(opened, isInDoubt, uploading);
     } else if (setting.hasCodes) await runtime.locks.load();
     jobs.signal.throwIfAborted();
-    await guestEndings.send(setting.catalogue, replica.gate, isInDoubt);
+    // A mailbox that is off shows no sign of a restore.
+    await guestEndings.send(setting.catalogue, replica.gate, isInDoubt || !setting.isOn);
     await this.#storeNotes(opened);
     return failure;
   }
@@ -173,11 +175,14 @@ export class KeyExchange {
       const refusal = await this.#run(exchange.fetch(entry !== false && !options.isUnattended));
       return refusal ?? (exchange.parts.length === 0 ? 'empty' : 'found');
     };
+    const coveredBefore = exchange.covered;
     const failure = await connection.search(servers, fetch).catch((error: unknown) => {
       this.isFetched = false;
       throw error;
     });
     this.isFetched = failure === undefined;
+    // MAIL27: the host is back after a failure, or has lost changes that it had.
+    if (this.isFetched && (this.failure === 'unreachable' || exchange.covered < coveredBefore)) this.doubt();
     if (replica.history !== undefined && exchange.covered > 0) replica.history.signatureSource = signatures;
     return failure;
   }

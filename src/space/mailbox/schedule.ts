@@ -151,8 +151,15 @@ export class MailboxSchedule {
     if (server === this.#watch?.server) return;
     this.#unwatch();
     if (server === undefined) return;
+    let wasOpen = false;
     const events = {
-      opened: () => this.#fetchIf(() => true),
+      opened: () => {
+        // The server may have restarted on a restored folder (MAIL27).
+        if (wasOpen) this.#exchange.doubt();
+        if (wasOpen || this.job.isBackingOff) void this.job.run();
+        else this.#fetchIf(() => true);
+        wasOpen = true;
+      },
       announced: (announcement: Announcement) => this.#onAnnouncement(announcement),
       lost: () => this.job.runWithin(pollMs.quick),
     };

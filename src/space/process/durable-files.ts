@@ -31,7 +31,11 @@ export async function writeDurably(
 }
 
 /** Like `writeDurably`, but if `file` exists by then, it stays as it is, also across processes. */
-export async function createDurably(file: string, content: string, reach?: Reach): Promise<void> {
+export async function createDurably(
+  file: string,
+  content: string | Uint8Array,
+  reach?: Reach,
+): Promise<void> {
   const beside = `${file}.${crypto.randomUUID()}.new`;
   // Unlike a rename, a link never replaces its target. On a file system without hard links, such as
   // FAT, the fallback is atomic only within this process.

@@ -39,6 +39,7 @@ const refusals: Partial<Record<Family, readonly [what: string, Causes]>> = {
   ],
   framesPaused: ['A relayed link was slowed', frameLimits],
   framesDropped: ['A relayed frame was dropped', frameLimits],
+  rings: ['A notification was refused', { 'too fast': ['ringsBurst', 'ringsPerSecond'] }],
   stunDropped: ['A STUN request was dropped', { 'too fast': ['stunBurst', 'stunPerSecond'] }],
 };
 

@@ -143,6 +143,10 @@ const limits = {
   mailboxDays: 60,
   /** How often expired mailboxes are deleted, and what other processes have stored is counted. */
   mailboxSweepMs: 600_000,
+
+  /** Notifications per address: one from each tab of a school. */
+  ringsBurst: 1000,
+  ringsPerSecond: 4,
 };
 
 export const defaultLimits = Object.freeze(limits);

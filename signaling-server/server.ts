@@ -125,7 +125,10 @@ export interface MailboxHost {
   close(): void;
 }
 
-export type PushHost = Pick<MailboxHost, 'serve'>;
+export interface PushHost extends Pick<MailboxHost, 'serve'> {
+  /** Sends what still waits, for `drainMs` at most. */
+  close(): Promise<void>;
+}
 
 export interface SignalingServer {
   readonly hasMailboxes: boolean;
@@ -169,7 +172,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const parts = { rooms, topics, frames, metrics, limits, nowMs };
   const cluster = options.createCluster?.(parts);
   const mailboxes = await options.openMailboxes?.({ ...parts, warn: options.warn, bus: cluster?.bus });
-  const push = await options.openPush?.(parts);
+  const push = await options.openPush?.({ ...parts, warn: options.warn });
   const faults = new HostingFaults({
     trustedHops,
     admission,
@@ -237,7 +240,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   };
   /** Pages ask to find out, so a server without this offer says so without an error. */
   const onOffer = (
-    offer: PushHost | undefined,
+    offer: Pick<MailboxHost, 'serve'> | undefined,
     request: IncomingMessage,
     response: ServerResponse,
     address: string,
@@ -364,7 +367,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
 
   const drain = async (): Promise<void> => {
     draining = true;
-    await relays.letGo();
+    await Promise.all([relays.letGo(), push?.close()]);
     await cluster?.close();
     clearInterval(pinging);
     mailboxes?.close();

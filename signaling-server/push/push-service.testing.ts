@@ -9,11 +9,18 @@ import { WebSocketServer } from 'ws';
 export async function startPushService() {
   const received: { path: string; headers: IncomingHttpHeaders; body: Buffer }[] = [];
   const channels = new Set<string>();
+  /** For the next messages, which are then not passed on. */
+  const answers: [status: number, headers?: Record<string, string>][] = [];
   let connections = 0;
   const http = createServer((request, response) => {
     const { url: path = '', headers } = request;
     void buffer(request).then(body => {
       received.push({ path, headers, body });
+      const answer = answers.shift();
+      if (answer !== undefined) {
+        response.writeHead(...answer).end();
+        return;
+      }
       response.writeHead(path === '/moved' ? 307 : 201, { location: '/elsewhere' }).end();
       const message = {
         messageType: 'notification',
@@ -40,6 +47,7 @@ export async function startPushService() {
   return {
     origin,
     received,
+    answers,
     channels,
     connections: () => connections,
     close: () => http.close().closeAllConnections(),

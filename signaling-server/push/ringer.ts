@@ -1,29 +1,31 @@
 /** `--push`: opens bells and forwards them to the browser makers' push services (docs/protocols/push.md). */
-import { createHash } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { setTimeout as wait } from 'node:timers/promises';
+import { assert } from '../../src/base/assert.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 import { bellLengthMax } from '../../src/base/limits.ts';
 import { openBell, type Bell } from '../../src/push/bell.ts';
 import type { PushKeys } from '../../src/push/client.ts';
+import { unlessDiskFull } from '../full-disk.ts';
 import { bodyOf } from '../mailboxes/mailboxes.ts';
 import type { MailboxParts, PushHost } from '../server.ts';
+import { throttledLog, type Log } from '../throttled-log.ts';
 import { TokenBuckets } from '../token-buckets.ts';
+import { bellsMax, Deliveries } from './deliveries.ts';
 import { openKeys, type ServerKeys } from './keys.ts';
+import { callService, isLocalContact, isPushService, type ServiceAnswer } from './services.ts';
 
-const pushHosts =
-  /^(?:fcm\.googleapis\.com|updates\.push\.services\.mozilla\.com|[\w-]+\.push\.apple\.com|[\w-]+\.notify\.windows\.com)$/;
+export { isPushService };
 
-/** Strangers name the endpoint, so this list is all that keeps the server from calling into its own network. */
-export const isPushService = ({ protocol, host, username, password }: URL): boolean =>
-  protocol === 'https:' && pushHosts.test(host) && username + password === '';
+const sendEveryMs = 1000;
+/** Tests bypass the queue, so they have a bound of their own. */
+const testsMax = 32;
 
-/** Rings of one bell within this time become one. */
-const quietMs = 10 * 60_000;
-/** Bounds the memory, and the calls in that time. */
-const rungMax = 10_000;
-/** A class behind one address, and a mention of everyone. */
-const ratePerAddress = { burst: 300, perSecond: 1 };
-const forwardWithinMs = 10_000;
-const keptSeconds = 3 * 24 * 3600;
+const consequences = {
+  gone: 'That subscription has ended. The device makes a new one at its next visit.',
+  busy: 'Notifications wait and are retried.',
+  refused: 'The notification is lost. Check the address of --push, and this computer’s clock.',
+};
 
 export interface RingerOptions extends MailboxParts {
   /** A `mailto:` address, for the push services' operators. */
@@ -32,83 +34,132 @@ export interface RingerOptions extends MailboxParts {
   readonly isAllowed?: typeof isPushService;
 }
 
+/** A status alone, or JSON with 200. */
+type Reply = number | object;
+
 export class Ringer implements PushHost {
-  readonly #keys: ServerKeys;
+  readonly #folder: string;
   readonly #options: RingerOptions;
   readonly #rate: TokenBuckets;
-  /** By the hash of a bell's message, the earliest first. */
-  readonly #rungMs = new Map<string, number>();
+  readonly #log: Log;
+  readonly #deliveries: Deliveries;
+  readonly #timer: NodeJS.Timeout;
+  /** Undefined until the disk has had room for them. */
+  #keys: ServerKeys | undefined;
+  #tests = 0;
 
-  private constructor(keys: ServerKeys, options: RingerOptions) {
+  private constructor(folder: string, keys: ServerKeys | undefined, options: RingerOptions) {
+    const { limits, metrics, nowMs } = options;
+    this.#folder = folder;
     this.#keys = keys;
     this.#options = options;
-    this.#rate = new TokenBuckets(ratePerAddress, options.limits.addresses);
+    this.#rate = new TokenBuckets(
+      { burst: limits.ringsBurst, perSecond: limits.ringsPerSecond },
+      limits.addresses,
+    );
+    this.#log = throttledLog(options);
+    this.#deliveries = new Deliveries({
+      nowMs,
+      send: async bell => {
+        const { outcome, retryAfterMs } = await this.#forward(bell);
+        return outcome === 'busy' ? { type: 'retry', afterMs: retryAfterMs } : { type: 'done' };
+      },
+      gaveUp: () => {
+        metrics.add('rings', 'given up');
+        this.#log('A notification was given up: its push service stayed busy or unreachable.');
+      },
+    });
+    this.#timer = setInterval(() => this.#deliveries.sendDue(), sendEveryMs).unref();
   }
 
   static async open(mailboxDir: string, options: RingerOptions): Promise<Ringer> {
-    return new Ringer(await openKeys(mailboxDir), options);
+    if (isLocalContact(options.contact))
+      options.warn?.(
+        `--push: Apple refuses ${options.contact}, so Safari and iPhones get no notifications. Use a public address.`,
+      );
+    return new Ringer(mailboxDir, await openKeys(mailboxDir).catch(unlessDiskFull), options);
+  }
+
+  async close(): Promise<void> {
+    const { limits, warn } = this.#options;
+    clearInterval(this.#timer);
+    await Promise.race([this.#deliveries.flush(), wait(limits.drainMs, undefined, { ref: false })]);
+    const { undelivered } = this.#deliveries;
+    if (undelivered > 0)
+      warn?.(`Notifications that were still waiting for their push service are lost: ${undelivered}.`);
   }
 
   async serve(request: IncomingMessage, response: ServerResponse, address: string): Promise<void> {
-    if (request.method === 'POST') {
-      response.writeHead(await this.#ring(request, address)).end();
-      return;
-    }
-    const { vapidKey, sealingKey } = this.#keys;
-    const keys: PushKeys = {
-      vapidKey: vapidKey.toString('base64url'),
-      sealingKey: sealingKey.toString('base64url'),
-    };
-    response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(keys));
+    const reply = await this.#reply(request, address);
+    if (typeof reply === 'number') response.writeHead(reply).end();
+    else response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(reply));
   }
 
-  /** Resolves with the status, which says nothing of the push service's answer. */
-  async #ring(request: IncomingMessage, address: string): Promise<number> {
+  async #reply(request: IncomingMessage, address: string): Promise<Reply> {
+    try {
+      this.#keys ??= await openKeys(this.#folder);
+    } catch (error) {
+      this.#log(`--push: can’t store push-keys.json: ${errorMessage(error)}`, 'keys');
+      return 503;
+    }
+    if (request.method === 'POST') return this.#ring(request, address, this.#keys);
+    const { vapidKey, sealingKey } = this.#keys;
+    return {
+      vapidKey: vapidKey.toString('base64url'),
+      sealingKey: sealingKey.toString('base64url'),
+    } satisfies PushKeys;
+  }
+
+  /** Only the reply to a test says what the push service has answered. */
+  async #ring(request: IncomingMessage, address: string, keys: ServerKeys): Promise<Reply> {
     const { isAllowed = isPushService, metrics, nowMs } = this.#options;
-    const refuse = (status: number, reason: string): number => {
+    const refuse = (status: number, reason: string, why?: string): number => {
       metrics.add('rings', reason);
+      if (why !== undefined) this.#log(`A notification was refused: ${why}.`, reason);
       return status;
     };
     if (this.#rate.take(address, 1, nowMs()) > 0) return refuse(429, 'too fast');
     const sealed = new TextDecoder().decode(await bodyOf(request, bellLengthMax));
-    const bell = await openBell(this.#keys.sealingKey, this.#keys.unsealingKey, sealed);
-    if (bell === undefined) return refuse(400, 'malformed');
+    const bell = await openBell(keys.sealingKey, keys.unsealingKey, sealed);
+    if (bell === undefined)
+      return refuse(400, 'malformed', 'it is damaged, or was made for another push-keys.json');
     if (!URL.canParse(bell.endpoint) || !isAllowed(new URL(bell.endpoint)))
-      return refuse(403, 'unknown service');
-    if (bell.expiresMs < Date.now()) return refuse(410, 'expired');
-    for (const [id, atMs] of this.#rungMs) {
-      if (nowMs() - atMs < quietMs) break;
-      this.#rungMs.delete(id);
-    }
-    const id = createHash('sha256').update(bell.message).digest('base64');
-    if (this.#rungMs.has(id)) return refuse(202, 'repeated');
-    if (this.#rungMs.size >= rungMax) return refuse(429, 'too many');
-    this.#rungMs.set(id, nowMs());
-    void this.#forward(bell).then(outcome => metrics.add('rings', outcome));
+      return refuse(403, 'unknown service', `${hostOf(bell)} is not a known push service`);
+    // A device that only asks whether its service is known (PUSH5).
+    if (bell.expiresMs === 0) return 410;
+    if (bell.expiresMs < Date.now()) return refuse(410, 'expired', 'its device has been away for too long');
+    if (bell.isTest === true) return this.#tests < testsMax ? this.#test(bell) : refuse(429, 'too many');
+    const added = this.#deliveries.add(bell);
+    if (added === 'full') return refuse(429, 'too many', `the queue is full, with ${bellsMax}`);
+    if (added === 'postponed') metrics.add('rings', 'repeated');
     return 202;
   }
 
-  async #forward({ endpoint, message }: Bell): Promise<string> {
-    const url = new URL(endpoint);
-    const headers = {
-      authorization: this.#keys.authorization(url.origin, this.#options.contact, Date.now()),
-      'content-encoding': 'aes128gcm',
-      'content-type': 'application/octet-stream',
-      ttl: String(keptSeconds),
-    };
-    try {
-      const signal = AbortSignal.timeout(forwardWithinMs);
-      const answer = await fetch(url, {
-        method: 'POST',
-        headers,
-        body: new Uint8Array(message),
-        redirect: 'manual',
-        signal,
-      });
-      await answer.body?.cancel();
-      return answer.ok ? 'forwarded' : `service said ${String(answer.status)}`;
-    } catch {
-      return 'service unreachable';
-    }
+  async #test(bell: Bell): Promise<Reply> {
+    this.#tests++;
+    const { outcome } = await this.#forward(bell);
+    this.#tests--;
+    return { outcome };
   }
+
+  async #forward(bell: Bell): Promise<ServiceAnswer> {
+    const { contact, metrics } = this.#options;
+    assert(this.#keys !== undefined, 'a bell was opened with the keys');
+    const answer = await callService(
+      bell,
+      this.#keys.authorization(new URL(bell.endpoint).origin, contact, Date.now()),
+    );
+    const { outcome, status } = answer;
+    const failure = status === undefined ? 'unreachable' : `said ${status}`;
+    metrics.add('rings', outcome === 'sent' ? 'forwarded' : `service ${failure}`);
+    if (outcome !== 'sent')
+      this.#log(`Push service ${hostOf(bell)} ${failure}. ${consequences[outcome]}`, failure);
+    return answer;
+  }
+}
+
+/** For the log. The rest of an endpoint identifies a device. */
+function hostOf({ endpoint }: Bell): string {
+  const host = URL.canParse(endpoint) ? new URL(endpoint).host : '';
+  return /^[\w.:-]{1,100}$/.test(host) ? host : '(unreadable)';
 }

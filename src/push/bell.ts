@@ -13,6 +13,8 @@ export interface Bell {
   /** As the push service takes it. */
   readonly message: Uint8Array;
   readonly expiresMs: number;
+  /** PUSH6. Servers of 1.2 ignore it. */
+  readonly isTest?: true;
 }
 
 /** Anybody may make a bell, so there is no secret to share. */
@@ -20,10 +22,13 @@ const serverOf = (publicKey: Uint8Array): Recipient => ({ publicKey, authSecret:
 
 export async function sealBell(
   sealingKey: Uint8Array,
-  { endpoint, message, expiresMs }: Bell,
+  { endpoint, message, expiresMs, isTest }: Bell,
 ): Promise<string> {
   return toBase64Url(
-    await encrypt(serverOf(sealingKey), JSON.stringify([version, endpoint, toBase64Url(message), expiresMs])),
+    await encrypt(
+      serverOf(sealingKey),
+      JSON.stringify([version, endpoint, toBase64Url(message), expiresMs, ...(isTest ? ['test'] : [])]),
+    ),
   );
 }
 
@@ -35,10 +40,10 @@ export async function openBell(
 ): Promise<Bell | undefined> {
   try {
     const json = await decrypt(serverOf(sealingKey), privateKey, fromBase64Url(sealed) ?? new Uint8Array());
-    const [format, endpoint, text, expiresMs] = JSON.parse(json) as unknown[];
+    const [format, endpoint, text, expiresMs, kind] = JSON.parse(json) as unknown[];
     const message = format === version && typeof text === 'string' ? fromBase64Url(text) : undefined;
     return message && typeof endpoint === 'string' && typeof expiresMs === 'number'
-      ? { endpoint, message, expiresMs }
+      ? { endpoint, message, expiresMs, ...(kind === 'test' && { isTest: true }) }
       : undefined;
   } catch {
     // Its sender is a stranger.

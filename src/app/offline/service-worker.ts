@@ -25,6 +25,7 @@ interface WorkerEvents {
   install: ExtendableEvent;
   activate: ExtendableEvent;
   notificationclick: ExtendableEvent & { readonly notification: Notification };
+  pushsubscriptionchange: ExtendableEvent;
   push: ExtendableEvent & { readonly data: { json(): unknown } | null };
   message: ExtendableEvent & MessageEvent<{ readonly type?: string } | null>;
   fetch: ExtendableEvent & { readonly request: Request; respondWith(response: Promise<Response>): void };
@@ -168,6 +169,18 @@ worker.addEventListener('push', event => {
     .notification;
   event.waitUntil(worker.registration.showNotification(title, { data: new URL(navigate).hash }));
 });
+
+/** New bells go into the spaces, which only a tab can open. Without one, the person has to know. */
+async function renewPush(): Promise<void> {
+  const tabs = (await worker.clients.matchAll()).filter(({ url }) => url.includes('#/'));
+  for (const tab of tabs) tab.postMessage({ type: 'push-changed' });
+  if (tabs.length === 0 && Notification.permission === 'granted')
+    await worker.registration.showNotification('Open Peerloom to keep getting notifications', {
+      tag: 'push-changed',
+    });
+}
+
+worker.addEventListener('pushsubscriptionchange', event => event.waitUntil(renewPush()));
 
 worker.addEventListener('notificationclick', event => {
   event.notification.close();

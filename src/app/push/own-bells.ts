@@ -1,22 +1,20 @@
 /** Keeps this browser's push subscription, and its bells in each of its spaces. */
-import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import { catalogueIdOf, firstPageIdOf } from '../../base/ids.ts';
 import { isLive, lockMarkOf, readGuestLinks } from '../../guests/members/links.ts';
-import { bellDays, sealBell } from '../../push/bell.ts';
 import { pushKeysOf, type PushKeys } from '../../push/client.ts';
-import { encrypt } from '../../push/encryption.ts';
 import { TransientFailure } from '../../space/runtime/failures.ts';
 import { inOneTab } from '../../space/runtime/frozen-tabs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { bellsMap, type BellReason } from '../../workspace/model/bells.ts';
-import { notifies } from '../news/notifications.ts';
+import { readNotes, writeNotes } from '../news/push/notes.ts';
+import { wantsPush } from '../news/push/refusal.ts';
+import { makeBell, subscribe, unsubscribe } from '../news/push/subscription.ts';
 import { OpenSpaces, spacesTaskLock, type OpenSpace } from '../safety/open-spaces.ts';
 import { appRoot } from '../session/app-root.ts';
 import { documentHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { readNotes, writeNotes } from './notes.ts';
 
 const dayMs = 24 * 3_600_000;
 /** Each renewal adds 3 kB to a space's history. */
@@ -29,7 +27,6 @@ const titles: Readonly<Record<BellReason, string>> = {
   request: 'A booking request is waiting in',
 };
 
-const bytesOf = (key: string) => new Uint8Array(fromBase64Url(key) ?? []);
 const catalogueOf = ({ documents, spaceId }: SpaceRuntime) =>
   documents.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
 
@@ -55,23 +52,37 @@ export class OwnBells {
     this.#session = session;
     this.#runtime = runtime;
     this.#server = server;
+    const forget = (): void => {
+      this.#renewedFor = '';
+    };
+    const { stopped: signal } = runtime;
+    addEventListener('push-refused', forget, { signal });
+    navigator.serviceWorker.addEventListener(
+      'message',
+      ({ data }: MessageEvent<{ type?: string }>) => data.type === 'push-changed' && forget(),
+      { signal },
+    );
   }
 
   async renew(): Promise<void> {
     const shown = { runtime: this.#runtime, mailbox: this.#session.mailbox };
     const state = [
-      notifies(),
+      wantsPush(),
       takesBells(shown),
       audienceOf(this.#runtime),
       Math.floor(Date.now() / dayMs),
     ].join();
     if (state === this.#renewedFor || shown.mailbox === undefined) return;
     const { pushManager } = await navigator.serviceWorker.ready;
-    const keys = notifies() ? await pushKeysOf(this.#server) : 'not-offered';
+    const keys = wantsPush() ? await pushKeysOf(this.#server) : 'not-offered';
     if (keys === 'unreachable') throw new TransientFailure('the server has not sent its push keys');
     await inOneTab(webLocks, spacesTaskLock, async () => {
       if (keys === 'not-offered') await unsubscribe(pushManager);
-      else await this.#writeAll(await this.#subscribe(pushManager, keys, shown), keys, shown);
+      else {
+        const subscription = await this.#subscribe(pushManager, keys, shown);
+        if (subscription === undefined) return;
+        await this.#writeAll(subscription, keys, shown);
+      }
       this.#renewedFor = state;
     });
   }
@@ -79,18 +90,16 @@ export class OwnBells {
   /** A bell cannot be recalled, but all of them end with their subscription. */
   async #subscribe(
     manager: PushManager,
-    { vapidKey }: PushKeys,
+    keys: PushKeys,
     { runtime }: OpenSpace,
-  ): Promise<PushSubscription> {
+  ): Promise<PushSubscription | undefined> {
     const notes = readNotes();
     const note = notes.get(runtime.spaceId);
     const spaces = await this.#session.shelf.spaces();
-    const key = (await manager.getSubscription())?.options.applicationServerKey;
-    const hasOtherKey = key ? toBase64Url(new Uint8Array(key)) !== vapidKey : false;
     const hasLeftSpace = [...notes.keys()].some(id => !spaces.some(({ spaceId }) => spaceId === id));
-    if (hasOtherKey || hasLeftSpace || (note?.isWritten === true && note.audience !== audienceOf(runtime)))
+    if (hasLeftSpace || (note?.isWritten === true && note.audience !== audienceOf(runtime)))
       await unsubscribe(manager);
-    return manager.subscribe({ userVisibleOnly: true, applicationServerKey: bytesOf(vapidKey) });
+    return subscribe(manager, this.#server, keys);
   }
 
   async #writeAll(subscription: PushSubscription, keys: PushKeys, shown: OpenSpace): Promise<void> {
@@ -123,11 +132,6 @@ export class OwnBells {
   }
 }
 
-async function unsubscribe(manager: PushManager): Promise<void> {
-  await (await manager.getSubscription())?.unsubscribe();
-  writeNotes(new Map());
-}
-
 async function writeBells(
   { runtime, mailbox }: OpenSpace,
   name: string,
@@ -135,19 +139,10 @@ async function writeBells(
   keys: PushKeys,
 ): Promise<void> {
   const { replica, spaceId } = runtime;
-  const { p256dh = '', auth = '' } = subscription.toJSON().keys ?? {};
   const navigate = appRoot + documentHref(spaceId, firstPageIdOf(nobleCrypto, spaceId));
   for (const [reason, title] of Object.entries(titles)) {
     const notification = { title: `${title} ${name.slice(0, 60) || 'Peerloom'}`, navigate };
-    const message = await encrypt(
-      { publicKey: bytesOf(p256dh), authSecret: bytesOf(auth) },
-      JSON.stringify({ web_push: 8030, notification }),
-    );
-    const bell = await sealBell(bytesOf(keys.sealingKey), {
-      endpoint: subscription.endpoint,
-      message,
-      expiresMs: Date.now() + bellDays * dayMs,
-    });
+    const bell = await makeBell(subscription, keys, notification);
     catalogueOf(runtime).transact(
       catalogue => void catalogue.map(bellsMap).map(replica.deviceId).set(reason, bell),
     );

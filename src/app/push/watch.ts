@@ -3,10 +3,10 @@ import { Jobs } from '../../space/runtime/jobs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { keptChoice } from '../../ui/kept-choice.ts';
 import { bellsMap } from '../../workspace/model/bells.ts';
-import { notifies } from '../news/notifications.ts';
+import { bellNotesKey } from '../news/push/notes.ts';
+import { wantsPush } from '../news/push/refusal.ts';
 import { pageServers } from '../session/page-servers.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { bellNotesKey } from './notes.ts';
 import type { OwnBells } from './own-bells.ts';
 import type { Ringing } from './ringing.ts';
 
@@ -21,7 +21,9 @@ export function watchBells(session: SpaceSession, runtime: SpaceRuntime): void {
   /** What was written before anybody wanted notifications does not ring. */
   let sinceMs = session.opening.wallMs;
   const renew = async (): Promise<void> => {
-    if (!('PushManager' in globalThis) || !(notifies() || keptChoice(bellNotesKey))) return;
+    // Once it is loaded, it must also see the switch go off.
+    const isNeeded = own !== undefined || wantsPush() || Boolean(keptChoice(bellNotesKey));
+    if (!('PushManager' in globalThis) || !isNeeded) return;
     own ??= new (await import('./own-bells.ts')).OwnBells(session, runtime, server);
     await own.renew();
   };

@@ -5,6 +5,7 @@ import { Jobs, RecurringJob } from '../../space/runtime/jobs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { words as pushWords } from '../news/push/words.ts';
 import { findRedirect, fromServerHref } from '../offline/redirects.ts';
 import { noticeBeside, type Notice } from '../safety/ws-notice.ts';
 import { pageServers } from '../session/page-servers.ts';
@@ -29,6 +30,7 @@ export function watchBrowser(session: SpaceSession, runtime: SpaceRuntime, besid
   watchOtherTabs(session, runtime, lineBeside(beside));
   watchName(session, runtime, lineBeside(beside));
   watchRedirects(session, jobs, lineBeside(beside));
+  watchPush(jobs, lineBeside(beside));
   watchLimits(session, jobs, lineBeside(beside));
   void jobs.attempt('checking the storage', () => warnOfSafari(lineBeside(beside)));
 }
@@ -108,6 +110,16 @@ function watchLimits(session: SpaceSession, jobs: Jobs, show: Show): void {
   };
   jobs.signal.addEventListener('abort', session.subscribe(update));
   update();
+}
+
+function watchPush({ signal }: Jobs, show: Show): void {
+  const { off: title, dismiss: yes, refusal } = pushWords;
+  const showUnlessSeen = ({ defaultPrevented, detail }: WindowEventMap['push-refused']): void => {
+    if (!defaultPrevented)
+      show({ title, yes, about: refusal[detail], urgency: 'news', answered: () => show(undefined) });
+  };
+  // After the other listeners.
+  addEventListener('push-refused', event => queueMicrotask(() => showUnlessSeen(event)), { signal });
 }
 
 async function warnOfSafari(show: Show): Promise<void> {

@@ -8,7 +8,7 @@ import { decodeFragment } from '../keys.ts';
 import type { Host } from '../parts.ts';
 import { GuestScreen, showMessage } from './screen.ts';
 import { language, words } from './words.ts';
-import { ring } from '../../push/client.ts';
+import { ringUntilTaken } from '../../push/client.ts';
 import '../../ui/tokens.css';
 import './guest.css';
 
@@ -33,7 +33,7 @@ function pageHost(): Pick<GuestPorts, 'host' | 'ring'> {
     }
     return best;
   };
-  return { host, ring: bell => ring(servers[0] ?? location.href, bell) };
+  return { host, ring: bell => ringUntilTaken(servers[0] ?? location.href, bell) };
 }
 
 /** What the browser refuses to store lasts as long as the page. */

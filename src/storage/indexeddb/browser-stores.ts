@@ -58,6 +58,7 @@ export const browserStores: readonly BrowserStore[] = [
     'peerloom-look',
     'peerloom-notifications',
     'peerloom-people',
+    'peerloom-push-refusal',
     'peerloom-safari-warned',
     'peerloom person 1',
     'peerloom recovery ',

@@ -1,5 +1,5 @@
 /** What this browser remembers of the bells that it has written, by space. */
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, keptChoice } from '../../../ui/kept-choice.ts';
 
 export const bellNotesKey = 'peerloom-bells';
 

@@ -1,0 +1,17 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { ringUntilTaken } from './client.ts';
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+});
+
+test('[PUSH3] a guest’s ring is repeated until the server takes it', async () => {
+  vi.useFakeTimers();
+  const sent = vi.spyOn(globalThis, 'fetch').mockResolvedValue(new Response(null, { status: 202 }));
+  sent
+    .mockRejectedValueOnce(new TypeError('offline'))
+    .mockResolvedValueOnce(new Response(null, { status: 429 }));
+  await Promise.all([ringUntilTaken('ws://localhost/signal', 'bell'), vi.runAllTimersAsync()]);
+  expect(sent).toHaveBeenCalledTimes(3);
+});

@@ -45,6 +45,7 @@ export const CONTENTS = {
     Servers: [
       'docs/hosting.md',
       'docs/always-on.md',
+      'docs/deadlines.md',
       ['docs/nats.md', 'Many processes with NATS'],
       ['docs/y-webrtc.md', 'Apps on y-webrtc'],
     ],

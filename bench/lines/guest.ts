@@ -116,7 +116,11 @@ export class Guest {
       const reasons = (globalThis.dropReasons = []);
       void peerloom.session.mesh.subscribe(({ type, reason }) => type === 'link-down' && reasons.push(reason));
     }`);
-    for (const endMs = Date.now() + forMs; Date.now() < endMs; await wait(5000)) await this.#exchangeWords();
+    const endMs = Date.now() + forMs;
+    while (Date.now() < endMs) {
+      await this.#exchangeWords();
+      await wait(5000);
+    }
     return (await page.evaluate<string[]>('dropReasons')).filter(reason => reason !== 'direct').length;
   }
 

@@ -75,7 +75,11 @@ export class Deliveries {
     await Promise.all(this.#calls);
     for (const entry of this.#entries.values())
       if (entry.failures === 0 && entry.dueMs < Infinity) entry.dueMs = -Infinity;
-    for (this.sendDue(); this.#calls.size > 0; this.sendDue()) await Promise.all(this.#calls);
+    this.sendDue();
+    while (this.#calls.size > 0) {
+      await Promise.all(this.#calls);
+      this.sendDue();
+    }
   }
 
   #start(entry: Entry, bell: Bell): void {

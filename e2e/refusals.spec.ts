@@ -18,7 +18,6 @@ test('a tab that a limit keeps out says so, until there is room @rest', async ({
   await page.goto(`http://127.0.0.1:${String(server.port)}`);
   const notice = page.getByRole('region', { name: 'The server is full' });
   await expect(notice).toBeVisible();
-  //SHOT full
   other.socket.close();
   await expect(notice).toBeHidden();
 });
@@ -79,7 +78,6 @@ test('[PUSH5] [PUSH6] a refused subscription unticks the switch and says why, an
       await expect(status).toContainText(reason);
       await expect(box).not.toBeChecked();
     }
-    //SHOT refused
     await subscribeAt(page, `${service.origin}/ana`);
     await box.click();
     for (const [code, sentence] of [
@@ -91,7 +89,6 @@ test('[PUSH5] [PUSH6] a refused subscription unticks the switch and says why, an
       await press(page, 'Send a test notification');
       await expect(status).toContainText(sentence);
     }
-    //SHOT test
     expect(service.received).toHaveLength(3);
 
     // The browser ends the subscription later, and gives no new one.

@@ -48,6 +48,15 @@ function dayReader(column: readonly string[]): CellReader {
   return cell => patterns.map(pattern => readDay(cell, pattern)).find(Boolean);
 }
 
+/** `2038-04-03`, if the cell is a date with its year and nothing else. */
+export function wholeDayOf(cell: string, isDayFirst: boolean): string | undefined {
+  const patterns = [...datePatterns, ...(isDayFirst ? rivalPatterns.slice(0, 1) : rivalPatterns.slice(1))];
+  return patterns
+    .map(pattern => readDay(cell, pattern))
+    .find(day => day?.isWhole)
+    ?.value.toString();
+}
+
 function readFlag(cell: string): CellValue | undefined {
   if (yes.test(cell) || no.test(cell)) return { value: yes.test(cell), isWhole: true };
   // Some programs write when a task was completed.

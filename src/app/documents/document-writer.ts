@@ -17,16 +17,16 @@ import {
   readBoard,
 } from '../../workspace/model/board.ts';
 import { addComment } from '../../workspace/model/card-comments.ts';
-import { addBookable, placesMax } from '../../bookings/booking-sheet.ts';
+import { addBookable } from '../../bookings/booking-sheet.ts';
 import type { DocumentKind } from '../../workspace/model/catalogue.ts';
 import { addAnswer, beginPoll, setSeveral } from '../../workspace/model/poll.ts';
 import { keyOf } from '../../ui/values.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ValuesSession } from '../session/document-session.ts';
-import type { Content, IncomingCard, Seat } from './incoming.ts';
+import type { Content, IncomingCard } from './incoming.ts';
 import { cardOf, wholeNoteOf } from './list-limits.ts';
-import { answerOf, lineOf, type ListItem } from './list.ts';
 import { descriptionLengthMax } from '../../workspace/model/description.ts';
+import type { ListItem } from './list.ts';
 
 /** What a page takes in one go, in UTF-16 units: some milliseconds. */
 const pieceUnits = 64 * 1024;
@@ -58,7 +58,7 @@ export async function writePage(session: SpaceSession, documentId: DocumentId, t
 export type Progress = (written: number) => void;
 
 /** Adds things in groups that are small enough. */
-async function addAll<T>(
+export async function addAll<T>(
   values: ValuesSession,
   things: readonly T[],
   add: (document: Document, thing: T) => void,
@@ -93,30 +93,8 @@ function addIncomingCard(document: Document, column: OpId, card: IncomingCard): 
     addComment(id, { by: { name, colour: 1 }, wallMs, text })(document);
 }
 
-const seatOf = (item: ListItem): Seat => {
-  const places = Math.min(placesMax, item.places ?? 1);
-  return { title: lineOf(item), kind: places > 1 ? 'tickets' : 'slot', places };
-};
-
-/**
- * Adds the items of a list to a board, a poll or a sheet. `column`: the key of the board's column
- * for those that name none; without it, the first.
- */
-export async function addItems(
-  values: ValuesSession,
-  kind: DocumentKind,
-  items: readonly ListItem[],
-  column?: string,
-  progress?: Progress,
-): Promise<void> {
-  if (kind === 'poll')
-    await addAll(values, items, (document, item) => addAnswer(document, answerOf(item)), progress);
-  else if (kind === 'bookings')
-    await addAll(values, items, (document, item) => addBookable(document, seatOf(item)), progress);
-  else if (kind === 'board') await addCards(values, items, column, progress);
-}
-
-async function addCards(
+/** `column`: the key of the board's column for items that name none; without it, the first. */
+export async function addCards(
   values: ValuesSession,
   items: readonly ListItem[],
   column?: string,
@@ -156,7 +134,7 @@ export async function writeContent(
       // A board that names its own columns needs no others.
       const isGrouped = content.items.every(({ group }) => group !== '');
       if (!isGrouped) values.transact(document => beginBoard(document, defaultColumns));
-      await addItems(values, 'board', content.items, undefined, progress);
+      await addCards(values, content.items, undefined, progress);
       return 'board';
     }
     case 'board':

@@ -77,6 +77,16 @@ export const styles = css`
     gap: 8px;
     white-space: nowrap;
   }
+  .question {
+    flex-wrap: wrap;
+  }
+  .notes {
+    flex: none;
+    max-height: 120px;
+    overflow-y: auto;
+    color: var(--ink-2);
+    overflow-wrap: anywhere;
+  }
   select {
     min-height: 32px;
     padding: 0 6px;

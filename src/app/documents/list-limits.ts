@@ -5,7 +5,7 @@ import { cardCommentLengthMax } from '../../workspace/model/card-comments.ts';
 import type { DocumentKind } from '../../workspace/model/catalogue.ts';
 import { examples } from './examples.ts';
 import type { BoardContent, Content, IncomingCard } from './incoming.ts';
-import { answerOf, lineOf, noteOf, type ListItem } from './list.ts';
+import { noteOf, type ListItem } from './list.ts';
 import { noteLengthMax } from '../../workspace/model/notes.ts';
 
 const sentence = (what: string, texts: readonly string[]): string[] =>
@@ -13,6 +13,8 @@ const sentence = (what: string, texts: readonly string[]): string[] =>
 const cutTo = (max: number): string => `cut to ${max.toLocaleString('en')} characters`;
 const tooLong = (texts: readonly string[]): string[] =>
   [...new Set(texts)].filter(text => text.length > titleLengthMax);
+
+const titleOf = ({ title }: ListItem): string => title;
 
 export const cardOf = (item: ListItem): IncomingCard => ({
   title: item.title,
@@ -58,15 +60,17 @@ export function fitItems(
   if (kind === 'board')
     return { items: all, cuts: cutsOfBoard(all.map(item => ({ title: item.group, cards: [cardOf(item)] }))) };
   if (kind === 'poll')
-    return { items: all, cuts: sentence(`Answers ${cutTo(titleLengthMax)}`, tooLong(all.map(answerOf))) };
+    return { items: all, cuts: sentence(`Answers ${cutTo(titleLengthMax)}`, tooLong(all.map(titleOf))) };
   const items = all.filter(({ places }) => places !== 0);
   const cuts = [
     ...sentence(
       `Cut to ${String(placesMax)} places`,
-      items.filter(({ places = 1 }) => places > placesMax).map(answerOf),
+      items
+        .filter(({ places = 1 }) => places > placesMax)
+        .map(({ title, places }) => `${title}, ${String(places)}`),
     ),
-    ...sentence('Left out, with 0 places', all.filter(({ places }) => places === 0).map(lineOf)),
-    ...sentence(`Names ${cutTo(titleLengthMax)}`, tooLong(items.map(lineOf))),
+    ...sentence('Left out, with 0 places', all.filter(({ places }) => places === 0).map(titleOf)),
+    ...sentence(`Names ${cutTo(titleLengthMax)}`, tooLong(items.map(titleOf))),
   ];
   return { items, cuts };
 }

@@ -1,10 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { answerOf, lineOf, listOfRows, listOfText, noteOf, rowsOfFile, type List } from './list.ts';
+import { listOfRows, readText, noteOf, rowsOfFile, type List } from './list.ts';
 import { cutsOfBoard, fitItems, wholeNoteOf } from './list-limits.ts';
 
 const listOfTable = (text: string) => listOfRows(rowsOfFile(text));
 const titles = ({ items }: List) => items.map(({ title }) => title);
-const lines = ({ items }: List) => items.map(lineOf);
+function listOfText(text: string): List {
+  const read = readText(text);
+  return 'rows' in read ? listOfRows(read) : read;
+}
 
 describe('a table', () => {
   const wanted = ['Brot', 'Käse', 'Milch'];
@@ -99,11 +102,10 @@ describe('a table', () => {
     expect(listOfTable('Title,Status,Notes\n').items).toEqual([]);
   });
 
-  test('no cell is lost on a card, an answer or a line of a sheet', () => {
+  test('no cell is lost on a card', () => {
     const [item] = listOfTable('Item,Status,Quantity,Owner,Tags,Shop\nRope,Doing,3,Ana,sea,Pier').items;
     expect(noteOf(item!)).toBe('Quantity: 3\nShop: Pier');
-    expect(answerOf(item!)).toBe('Rope, Pier, Doing, sea, Ana, 3');
-    expect([lineOf(item!), item!.places]).toEqual(['Rope, Pier, Doing, sea, Ana', 3]);
+    expect(item).toMatchObject({ title: 'Rope', group: 'Doing', tags: ['sea'], people: ['Ana'] });
   });
 
   test('a first row that may be an item is one', () => {
@@ -118,7 +120,7 @@ describe('copied text', () => {
     ['numbers and boxes', '1. Ana\n2) Bo\n- [ ] Cai\n- [x] Dee', ['Ana', 'Bo', 'Cai', 'Dee']],
     ['one row of a spreadsheet', 'Ana\tBo\tCai', ['Ana', 'Bo', 'Cai']],
     ['one column of a spreadsheet', 'Ana\r\nBo\r\nCai\r\n', ['Ana', 'Bo', 'Cai']],
-    ['cells', 'Ana\t3\nBo\t4', ['Ana, 3', 'Bo, 4']],
+    ['cells', 'Ana\t3\nBo\t4', ['Ana', 'Bo']],
     ['lines with commas', 'Fri, 12 March\nSat, 13 March', ['Fri, 12 March', 'Sat, 13 March']],
     ['a table with names', 'Name;Seats\nKayak;4\nCanoe;2', ['Kayak', 'Canoe']],
     ['days', '4. März\n11. März\n18. 3. 2027', ['4. März', '11. März', '18. 3. 2027']],
@@ -127,10 +129,10 @@ describe('copied text', () => {
     ['signs', '- 5 °C\n+ 3 °C', ['- 5 °C', '+ 3 °C']],
     ['the bullets of Word', '•\tAna\n•\tBo', ['Ana', 'Bo']],
     ['indented lines', '- Ana\n\t- Bo', ['Ana', 'Bo']],
-    ['a date before the words', '2027-05-01\tRow\n2027-05-02\tSail', ['2027-05-01, Row', '2027-05-02, Sail']],
+    ['a date before the words', '2027-05-01\tRow\n2027-05-02\tSail', ['Row', 'Sail']],
     ['times and dashes', '9:20 – 10:00\n10:20 – 11:00', ['9:20 – 10:00', '10:20 – 11:00']],
   ])('%s', (_name, text, wanted) => {
-    expect(lines(listOfText(text))).toEqual(wanted);
+    expect(titles(listOfText(text))).toEqual(wanted);
   });
 });
 

@@ -2,12 +2,13 @@
  * Lists from spreadsheets, mails and other programs, as what a board, a poll or a booking sheet has:
  * one item a row.
  */
+import type { Dated } from '../../ui/time-span.ts';
 import { cardValues, readCardValues, type CardValues } from '../../workspace/model/card-values.ts';
 import { cellReader, type CellReader } from './cell-values.ts';
 import { examples } from './examples.ts';
 import { withoutMarkers } from './list-markers.ts';
 import { cleanText } from './markdown-files.ts';
-import { guessLayout, type Layout, type Role, isEvident } from './table-layout.ts';
+import { guessLayout, type Layout, type Role, isKnown, isValue } from './table-layout.ts';
 import { parseRows, type ParsedRows } from './table-rows.ts';
 
 /** A longer table in a file is refused. */
@@ -26,8 +27,8 @@ export interface ListItem {
   readonly places: number | undefined;
   /** What the list calls that number. */
   readonly placesName?: string;
-  /** How many of the other cells stood before the title, if any. */
-  readonly titleAt?: number;
+  /** Of a slot or an answer. The title has it too. */
+  readonly when?: Dated;
   /** What a card has fields for, and the indexes in `rest` of the cells that its note then need not repeat. */
   readonly card?: { readonly values: CardValues; readonly covered: readonly number[] };
 }
@@ -38,8 +39,6 @@ export interface List {
   readonly items: readonly ListItem[];
   /** Sentences about what was left out, or read in a way that may surprise. */
   readonly remarks: readonly string[];
-  /** The cells, if their layout was guessed. */
-  readonly guessed?: ParsedRows;
 }
 
 /** A table that was copied from a chat may still stand in the marks for code. */
@@ -50,43 +49,67 @@ export const rowsOfFile = (source: string): ParsedRows =>
   parseRows(unfenced(cleanText(source)).replace(/^\s*\n/, ''));
 
 /** What somebody copied: lines, or cells of a spreadsheet. */
-export function listOfText(source: string): List {
+export function readText(source: string): List | ParsedRows {
   const text = unfenced(cleanText(source));
   // Tabs that only indent lines make no table.
   const hasCells = /[^\t\n]\t/.test(text);
   const table = parseRows(text, hasCells ? '\t' : undefined);
   const { rows } = table;
   const layout = guessLayout(rows);
-  // One row is a list that lies on its side.
-  if (hasCells && rows.length === 1 && !layout.roles.includes('skip')) return listOfLines(rows[0] ?? []);
-  if (!hasCells && !(layout.header === 0 && rows.length > 1 && rows.every(row => row.length > 1)))
-    return listOfLines(withoutMarkers(text.split('\n')));
-  const list = { ...listOfRows(table, layout), ...(!isEvident(rows, layout) && { guessed: table }) };
-  const above = rows.slice(0, layout.header + 1).map(textOfRow);
-  return above.length === 0
-    ? list
-    : { ...list, remarks: [`Read as the header: ${examples(above)}.`, ...list.remarks] };
+  const head = rows[layout.header] ?? [];
+  const [first = []] = rows;
+  // One row is a list that lies on its side, unless it mixes words with numbers or dates.
+  const isAlike = new Set(first.filter(Boolean).map(isValue)).size === 1;
+  if (hasCells && rows.length === 1 && isAlike && !layout.roles.includes('skip')) return listOfLines(first);
+  const isHeaded =
+    head.filter(isKnown).length > 1 || (layout.header === 0 && rows.every(row => row.length > 1));
+  return hasCells || (isHeaded && rows.length > layout.header + 1)
+    ? table
+    : listOfLines(withoutMarkers(text.split('\n')));
 }
+
+export const plainItem = (title: string): ListItem => ({
+  title,
+  group: '',
+  rest: [],
+  tags: [],
+  people: [],
+  places: undefined,
+});
 
 const listOfLines = (lines: readonly string[]): List => ({
   title: '',
-  items: lines
-    .filter(Boolean)
-    .map(title => ({ title, group: '', rest: [], tags: [], people: [], places: undefined })),
+  items: lines.filter(Boolean).map(plainItem),
   remarks: [],
 });
 
-const textOfRow = (row: readonly string[] = []): string => row.filter(Boolean).join(' ');
+export const textOfRow = (row: readonly string[] = []): string => row.filter(Boolean).join(' ');
 
-export function listOfRows({ rows, strayQuotes }: ParsedRows, layout = guessLayout(rows)): List {
+/** What a table has beside its items. */
+export function frameOf(
+  { rows, strayQuotes }: ParsedRows,
+  { header, skipped }: Layout,
+): { title: string; remarks: string[] } {
+  const remarks = [];
+  if (skipped.length > 0) remarks.push(`Rows left out: ${examples(skipped.map(at => textOfRow(rows[at])))}.`);
+  if (strayQuotes.length > 0)
+    remarks.push(`A quote that doesn’t enclose its cell was kept as text: ${examples(strayQuotes)}.`);
+  return { title: rows.slice(0, Math.max(0, header)).map(textOfRow).join(' '), remarks };
+}
+
+/** Spreadsheets write 4 as 4.0, and keyboards of East Asia as ４. 1.000 is ambiguous, and is not read. */
+export function placesIn(cell = ''): number | undefined {
+  const [, digits] = /^(\d{1,9})(?:[.,]00?)?$/.exec(cell.normalize('NFKC')) ?? [];
+  return digits === undefined ? undefined : Number(digits);
+}
+
+/** As cards. */
+export function listOfRows(table: ParsedRows, layout = guessLayout(table.rows)): List {
+  const { rows } = table;
   const names = rows[layout.header] ?? [];
   const skipped = new Set(layout.skipped);
   const body = rows.filter((_, at) => at > layout.header && !skipped.has(at));
-  const remarks = [];
-  if (skipped.size > 0)
-    remarks.push(`Rows left out: ${examples(layout.skipped.map(at => textOfRow(rows[at])))}.`);
-  if (strayQuotes.length > 0)
-    remarks.push(`A quote that doesn’t enclose its cell was kept as text: ${examples(strayQuotes)}.`);
+  const { title, remarks } = frameOf(table, layout);
   const readers = new Map<number, CellReader>();
   for (const { key, type, noun } of cardValues) {
     const at = layout.roles.indexOf(key);
@@ -100,7 +123,7 @@ export function listOfRows({ rows, strayQuotes }: ParsedRows, layout = guessLayo
   const readRow = (row: readonly string[]): ListItem => itemOf(row, names, layout, readers);
   const isTodoist = names[0] === 'TYPE' && names[1] === 'CONTENT';
   return {
-    title: rows.slice(0, Math.max(0, layout.header)).map(textOfRow).join(' '),
+    title,
     items: isTodoist ? todoistItems(body, readRow) : body.map(readRow),
     remarks,
   };
@@ -138,13 +161,10 @@ function itemOf(
     columnsOf(role).flatMap(at => row[at]?.split(/[,;|]/).flatMap(part => part.trim() || []) ?? []);
   const [title = -1] = [...columnsOf('title'), ...columnsOf('field', 'note'), ...columnsOf(...valueRoles)];
   const [[group = -1], [places = -1]] = [columnsOf('group'), columnsOf('places')];
-  // Spreadsheets write 4 as 4.0, and keyboards of East Asia as ４. 1.000 is ambiguous, and stays text.
-  const [, digits] = /^(\d{1,9})(?:[.,]00?)?$/.exec((row[places] ?? '').normalize('NFKC')) ?? [];
-  const amount = digits === undefined ? undefined : Number(digits);
+  const amount = placesIn(row[places]);
   const others = columnsOf('title', 'field', 'note', 'group', 'places', ...valueRoles).filter(
     at => at !== title && at !== group && (at !== places || amount === undefined),
   );
-  const titleAt = others.filter(at => at < title).length;
   const cells = others.map(at => readers.get(at)?.(row[at] ?? ''));
   const card = {
     values: readCardValues(key => cells[others.indexOf(roles.indexOf(key))]?.value),
@@ -158,19 +178,10 @@ function itemOf(
     people: partsOf('people'),
     places: amount,
     ...(amount !== undefined && { placesName: names[places] ?? '' }),
-    ...(titleAt > 0 && { titleAt }),
     ...(cells.some(Boolean) && { card }),
   };
 }
 
-/** All of an item in one line, but for its places, which a sheet has. */
-export const lineOf = ({ title, titleAt = 0, rest, group, tags, people }: ListItem): string =>
-  [...rest.map(([, value]) => value).toSpliced(titleAt, 0, title), group, ...tags, ...people]
-    .filter(Boolean)
-    .join(', ');
-/** All of an item in one line. */
-export const answerOf = (item: ListItem): string =>
-  item.places === undefined ? lineOf(item) : `${lineOf(item)}, ${String(item.places)}`;
 /** What a card has no other place for. */
 export const noteOf = ({ rest, places, placesName = '', card }: ListItem): string =>
   [

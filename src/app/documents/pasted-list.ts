@@ -1,16 +1,29 @@
 /** What a field needs to take a list: loaded with the first. */
-import { listOfRows, type List } from './list.ts';
-import { guessLayout } from './table-layout.ts';
+import type { DocumentKind } from '../../workspace/model/catalogue.ts';
+import { examples } from './examples.ts';
+import { textOfRow, type List } from './list.ts';
+import { readerFor } from './table-readers.ts';
+import type { ParsedRows } from './table-rows.ts';
 import { previewCells } from './ws-paste-preview.ts';
 
-export { addItems } from './document-writer.ts';
+export { addCards } from './document-writer.ts';
 export { fitItems } from './list-limits.ts';
-export { lineOf, listOfText, rowsMax } from './list.ts';
+export { readText, rowsMax } from './list.ts';
+export { addAnswerItems, addSlotItems } from './slot-table/writer.ts';
 
 /** Shows a guessed layout first. Undefined: the person stopped. */
-export async function confirmed(field: HTMLElement, list: List): Promise<List | undefined> {
-  const { guessed } = list;
-  if (guessed === undefined) return list;
-  const layout = await previewCells(field, guessed.rows, guessLayout(guessed.rows));
-  return layout && listOfRows(guessed, layout);
+export async function listOfCells(
+  field: HTMLElement,
+  kind: DocumentKind,
+  table: ParsedRows,
+): Promise<List | undefined> {
+  const { rows } = table;
+  const reader = await readerFor(kind);
+  const guess = reader.guess(rows);
+  if (reader.isEvident(rows, guess)) {
+    const list = reader.read(table, guess);
+    return { ...list, remarks: [`Read as the header: ${examples([textOfRow(rows[0])])}.`, ...list.remarks] };
+  }
+  const layout = await previewCells(field, { rows, reader, guess });
+  return layout && reader.read(table, layout);
 }

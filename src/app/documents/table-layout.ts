@@ -1,10 +1,11 @@
 /** Guesses which row of a table is its header, which rows are no items, and what each column means. */
 import { mapCardValues } from '../../workspace/model/card-values.ts';
+import { slotRoleOfName } from './slot-table/column-names.ts';
 
 export type Rows = readonly (readonly string[])[];
 
 /** `field`: a line of the note, with the column's name. `skip`: left out. */
-export type Role = keyof typeof names | 'field' | 'skip';
+export type Role = keyof typeof names | 'date' | 'start' | 'end' | 'field' | 'skip';
 
 export interface Layout {
   /** The index of the header row, or -1. The rows above it are the table's title. */
@@ -15,14 +16,9 @@ export interface Layout {
   readonly skipped: readonly number[];
   /** It stays a table, on a page of its own, instead of becoming items. */
   readonly isPage?: boolean;
-}
-
-export interface TablePreview {
-  readonly name: string;
-  readonly rows: Rows;
-  readonly guess: Layout;
-  /** It will be a new document, and fits on a page. */
-  readonly canBePage?: boolean;
+  /** The person's answers, where dates or hours could mean two things. */
+  readonly order?: 'day-first' | 'month-first';
+  readonly half?: 'am' | 'pm';
 }
 
 /** A title may take this many rows above the header. */
@@ -56,17 +52,18 @@ const identifier = /^(?:[A-Z]{1,8}-?\d+|[\da-f-]{16,})$/;
 
 export const roleOfName = (name: string): Role | undefined =>
   (Object.keys(names) as (keyof typeof names)[]).find(role => names[role].test(name));
-const isKnown = (name: string): boolean => roleOfName(name) !== undefined || otherNames.test(name);
+export const isKnown = (name: string): boolean =>
+  (roleOfName(name) ?? slotRoleOfName(name)) !== undefined || otherNames.test(name);
 /** A number, an amount or a date. */
-const isValue = (cell: string): boolean =>
+export const isValue = (cell: string): boolean =>
   /\p{Nd}/u.test(cell) &&
   /^[\p{Nd}\s.,:;/%€$£¥'’+()−-]+$/u.test(
     cell.replace(/\b(?:[A-Z]{3}|kg|h)\b/, '').replace(/(?<=\d)\s?(?:[ap]\.?m\b\.?|uhr|h|to|–)/gi, ''),
   );
 
 const filled = (row: readonly string[] = []): string[] => row.filter(Boolean);
-const column = (rows: Rows, at: number): string[] => filled(rows.map(row => row[at] ?? ''));
-const mostly = (cells: readonly string[], test: (cell: string) => boolean): boolean =>
+export const column = (rows: Rows, at: number): string[] => filled(rows.map(row => row[at] ?? ''));
+export const mostly = (cells: readonly string[], test: (cell: string) => boolean): boolean =>
   cells.length > 0 && cells.filter(test).length >= 0.75 * cells.length;
 
 /** How much the row looks like the header of the rows below it; 0: not at all. */
@@ -142,13 +139,10 @@ export function guessLayout(rows: Rows, header = guessHeader(rows)): Layout {
   return { header, skipped, roles: guessRoles(rows[header] ?? [], body, width) };
 }
 
-/** The table itself says all of it: its first row names the title's column, and all others are items. */
+/** The table itself says all of it: its first row names what each column means, and all others are items. */
 export function isEvident(rows: Rows, { header, roles, skipped }: Layout): boolean {
-  const head = rows[0] ?? [];
-  const title = head[roles.indexOf('title')] ?? '';
-  const isSchedule = head.length > 1 && head.every(name => /^(?:day|date|time)$/i.test(name));
-  const isNamed = isSchedule || names.title.test(title) || /^content$/i.test(title);
-  return (
-    rows.length === 0 || (header === 0 && skipped.length === 0 && isNamed && roles.length <= head.length)
+  const isNamed = roles.every(
+    (role, at) => role === roleOfName(rows[0]?.[at] ?? '') || column(rows, at).length === 0,
   );
+  return rows.length === 0 || (header === 0 && skipped.length === 0 && isNamed && roles.includes('title'));
 }

@@ -3,6 +3,8 @@ import { countOf } from '../../ui/quantities.ts';
 
 export const words = {
   question: (name: string) => `Is “${name}” read correctly?`,
+  result: 'Result',
+  first: (title: string) => `The first one will be “${title}”.`,
   stop: 'Stop',
   makePage: 'Make a page with a table',
   addAll: 'Add, and don’t ask again',

@@ -1,21 +1,10 @@
 /** Shows how a table will be read, and lets the person choose its header, its rows and its columns. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { cardValues, mapCardValues } from '../../workspace/model/card-values.ts';
-import { guessLayout, headerRowMax, type Layout, type Role, type TablePreview } from './table-layout.ts';
+import { headerRowMax, type Layout, type Role } from './table-layout.ts';
 import { words } from './table-preview-words.ts';
+import type { Question, TablePreview } from './table-reader.ts';
 
-const roleNames: Readonly<Record<Role, string>> = {
-  title: 'Title',
-  note: 'Note',
-  field: 'Detail',
-  group: 'Board column',
-  tags: 'Tags',
-  people: 'People',
-  ...mapCardValues('key', ({ label }) => label),
-  places: 'Places',
-  skip: 'Leave out',
-};
 /** Shown below the header. The last rows and the skipped ones are shown too. */
 const firstRows = 5;
 const skippedMax = 50;
@@ -34,14 +23,16 @@ const valueOf = ({ target }: Event): string => (target as HTMLSelectElement).val
 
 function roleChoice({ table, layout, change }: Props, at: number): TemplateResult {
   const choose = (role: Role): void => {
-    const isSingle = ['title', 'group', 'places', ...cardValues.map(({ key }) => key)].includes(role);
-    const roles = layout.roles.map(other => (isSingle && other === role ? 'field' : other));
+    const { singleRoles, spareRole } = table.reader;
+    const roles = layout.roles.map(other =>
+      singleRoles.includes(role) && other === role ? spareRole : other,
+    );
     change({ ...layout, roles: roles.with(at, role) });
   };
   const name = (table.rows[layout.header]?.[at] ?? '') || `column ${String(at + 1)}`;
   return html`<th scope="col">
     <select aria-label=${`Meaning of ${name}`} @change=${(event: Event) => choose(valueOf(event) as Role)}>
-      ${Object.entries(roleNames).map(
+      ${Object.entries(table.reader.roles).map(
         ([role, text]) =>
           html`<option value=${role} .selected=${live(role === layout.roles[at])}>${text}</option>`,
       )}
@@ -70,9 +61,32 @@ function row({ table, layout, change }: Props, at: number): TemplateResult {
   </tr>`;
 }
 
+function question({ layout, change }: Props, { key, text, choices }: Question): TemplateResult {
+  const chosen = layout[key] ?? Object.keys(choices)[0];
+  return html`<label class="choice question">
+    ${text}
+    <select @change=${(event: Event) => change({ ...layout, [key]: valueOf(event) || undefined })}>
+      ${Object.entries(choices).map(([value, label]) => html`<option value=${value} .selected=${live(value === chosen)}>${label}</option>`)}
+    </select>
+  </label>`;
+}
+
 export function tablePreview(props: Props): TemplateResult {
   const { table, layout, hasMore, change, accept, stop } = props;
-  const { rows } = table;
+  const { rows, reader } = table;
+  const review = reader.review?.(rows, layout);
+  const isUndecided =
+    review?.questions.some(({ key, choices }) => '' in choices && layout[key] === undefined) === true;
+  const count =
+    review && !isUndecided ? review.items.length : rows.length - layout.header - 1 - layout.skipped.length;
+  const isBlocked = isUndecided || review?.items.length === 0;
+  const add = (isForAll: boolean) => (): void => {
+    if (!isBlocked) accept(layout, isForAll);
+  };
+  const notes =
+    review && !isUndecided
+      ? [...review.items.slice(0, 1).map(({ title }) => words.first(title)), ...review.remarks]
+      : [];
   const { header, roles, skipped } = layout;
   const flagged = new Set([...table.guess.skipped.slice(0, skippedMax), ...skipped.slice(0, skippedMax)]);
   const shown = [...rows.keys()].filter(
@@ -87,7 +101,7 @@ export function tablePreview(props: Props): TemplateResult {
   return html`<p class="said" role="status">${words.question(table.name)}</p>
     <label class="choice">
       Header row
-      <select @change=${(event: Event) => change(guessLayout(rows, Number(valueOf(event))))}>
+      <select @change=${(event: Event) => change(reader.guess(rows, Number(valueOf(event))))}>
         ${headers.map((text, n) => html`<option value=${n - 1} .selected=${live(n - 1 === header)}>${text}</option>`)}
       </select>
     </label>
@@ -104,12 +118,14 @@ export function tablePreview(props: Props): TemplateResult {
         </tbody>
       </table>
     </div>
+    ${review?.questions.map(one => question(props, one))}
+    ${notes.length > 0 ? html`<div class="notes" tabindex="0" role="group" aria-label=${words.result} aria-live="polite">${notes.map(note => html`<p>${note}</p>`)}</div>` : nothing}
     <div class="actions">
       <button type="button" class="button quiet" @click=${stop}>${words.stop}</button>
       ${table.canBePage === true && roles.some(role => role !== 'skip') ? html`<button type="button" class="button" @click=${() => accept({ ...layout, isPage: true }, false)}>${words.makePage}</button>` : nothing}
-      ${hasMore ? html`<button type="button" class="button" @click=${() => accept(layout, true)}>${words.addAll}</button>` : nothing}
-      <button type="button" class="button primary" @click=${() => accept(layout, false)}>
-        ${words.add(rows.length - header - 1 - skipped.length)}
+      ${hasMore ? html`<button type="button" class="button" aria-disabled=${isBlocked} @click=${add(true)}>${words.addAll}</button>` : nothing}
+      <button type="button" class="button primary" aria-disabled=${isBlocked} @click=${add(false)}>
+        ${words.add(count)}
       </button>
     </div>`;
 }

@@ -3,7 +3,7 @@
  * wrote the file, so it is the one that divides the rows most evenly, with the comma as the last guess.
  */
 import Papa from 'papaparse';
-import { roleOfName, type Rows } from './table-layout.ts';
+import { isKnown, roleOfName, type Rows } from './table-layout.ts';
 
 export interface ParsedRows {
   /** Without empty rows. */
@@ -43,7 +43,7 @@ function parse(text: string, delimiter: string, preview: number): ParsedRows {
 function evenness(text: string, separator: string): number {
   const { rows, strayQuotes } = parse(text, separator, sampleRows);
   const widths = rows.map(row => row.length).filter(width => width > 1);
-  const isHeaded = rows.some(row => row.filter(cell => roleOfName(cell) !== undefined).length > 1);
+  const isHeaded = rows.some(row => row.filter(isKnown).length > 1);
   if (!isHeaded && 2 * widths.length < rows.length) return 0;
   // The only column has a name, and commas in its cells.
   if (!isHeaded && rows[0]?.length === 1 && roleOfName(rows[0][0] ?? '') === 'title') return 0;

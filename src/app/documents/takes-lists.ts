@@ -10,9 +10,12 @@ import { tell } from '../../ui/tell.ts';
 const load = () => import('./pasted-list.ts');
 type Lists = Awaited<ReturnType<typeof load>>;
 
-/** For pasting and dropping. `add`: adds the items of a list; one line is no list. */
+/** For pasting and dropping. `add`: adds the items of a list, and may add to the remarks; one line is no list. */
 export const takesLists =
-  (kind: DocumentKind, add: (items: readonly ListItem[], lists: Lists) => Promise<void> | void) =>
+  (
+    kind: DocumentKind,
+    add: (items: readonly ListItem[], lists: Lists, remarks: string[]) => Promise<void> | void,
+  ) =>
   (event: ClipboardEvent | DragEvent): void => {
     const data = event instanceof DragEvent ? event.dataTransfer : event.clipboardData;
     const text = data?.getData('text/plain') ?? '';
@@ -21,16 +24,16 @@ export const takesLists =
     const field = event.currentTarget as HTMLElement;
     load()
       .then(async lists => {
-        const pasted = lists.listOfText(text);
-        if (pasted.items.length > lists.rowsMax) {
+        const pasted = lists.readText(text);
+        if (('rows' in pasted ? pasted.rows.length - 1 : pasted.items.length) > lists.rowsMax) {
           tell(field, 'remark-made', 'A list can have at most 10,000 rows. Paste it in parts.');
           return;
         }
-        const list = await lists.confirmed(field, pasted);
+        const list = 'rows' in pasted ? await lists.listOfCells(field, kind, pasted) : pasted;
         if (list === undefined) return;
         const { items, cuts } = lists.fitItems(kind, list.items);
-        await add(items, lists);
         const remarks = [...cuts, ...list.remarks];
+        await add(items, lists, remarks);
         if (remarks.length > 0) tell(field, 'remark-made', remarks.join(' '));
       })
       .catch((error: unknown) => {

@@ -2,7 +2,8 @@
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
-import type { Layout, Rows, TablePreview } from './table-layout.ts';
+import type { Layout } from './table-layout.ts';
+import type { TablePreview } from './table-reader.ts';
 import { tablePreview } from './table-preview.ts';
 import { styles } from './import-panel.styles.ts';
 
@@ -15,7 +16,7 @@ class WsPastePreview extends LitElement {
   @state() layout!: Layout;
 
   protected override firstUpdated(): void {
-    this.renderRoot.querySelector<HTMLElement>('.primary')?.focus();
+    this.renderRoot.querySelector<HTMLElement>('.question select, .primary')?.focus();
   }
 
   override render(): TemplateResult {
@@ -31,11 +32,14 @@ class WsPastePreview extends LitElement {
 }
 
 /** Resolves to undefined if the person stops, pastes again, or opens another document. */
-export function previewCells(field: HTMLElement, rows: Rows, guess: Layout): Promise<Layout | undefined> {
+export function previewCells(
+  field: HTMLElement,
+  table: Omit<TablePreview, 'name'>,
+): Promise<Layout | undefined> {
   document.querySelector<WsPastePreview>('ws-paste-preview')?.answered();
   const element = Object.assign(new WsPastePreview(), {
-    table: { name: 'Pasted cells', rows, guess },
-    layout: guess,
+    table: { name: 'Pasted cells', ...table },
+    layout: table.guess,
   });
   document.body.append(element);
   const cancel = (): void => element.answered();

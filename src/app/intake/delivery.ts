@@ -16,14 +16,10 @@ import type { Document } from '../../crdt/document/document.ts';
 import { examples } from '../documents/examples.ts';
 import { addFolder, foldersTree, moveInto, rowsOf } from '../../workspace/model/folders.ts';
 import { fitContent } from '../documents/list-limits.ts';
-import { listOfRows } from '../documents/list.ts';
-import {
-  guessLayout,
-  isEvident,
-  type Layout,
-  type Rows,
-  type TablePreview,
-} from '../documents/table-layout.ts';
+import { addAnswerItems, addSlotItems } from '../documents/slot-table/writer.ts';
+import type { Layout, Rows } from '../documents/table-layout.ts';
+import type { TablePreview, TableReader } from '../documents/table-reader.ts';
+import { readerFor } from '../documents/table-readers.ts';
 import { keyOf, titleLengthMax } from '../../ui/values.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
@@ -33,7 +29,7 @@ import { FileFailure } from '../../space/files/failure.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { TakenFile } from '../session/storage-session.ts';
-import { addItems, pause, writeContent, writePage } from '../documents/document-writer.ts';
+import { addCards, pause, writeContent, writePage } from '../documents/document-writer.ts';
 import { extensionOf } from '../documents/file-names.ts';
 import type {
   Brought,
@@ -273,15 +269,15 @@ export class Delivery {
   }
 
   /** Asks the person, unless the table itself says how it is to be read. */
-  async #layoutOf(name: string, rows: Rows): Promise<Layout> {
+  async #layoutOf(name: string, rows: Rows, reader: TableReader): Promise<Layout> {
     const { preview, into } = this.#options;
-    const guess = guessLayout(rows);
-    if (preview === undefined || isEvident(rows, guess)) return guess;
+    const guess = reader.guess(rows);
+    if (preview === undefined || reader.isEvident(rows, guess)) return guess;
     const canBePage = into === undefined && tablePage(rows, guess).length <= pageLengthMax;
     this.#list();
     return new Promise((resolve, reject) => {
       this.#settle = { resolve: () => undefined, reject };
-      preview({ name, rows, guess, canBePage }).then(resolve, reject);
+      preview({ name, rows, reader, guess, canBePage }).then(resolve, reject);
     });
   }
 
@@ -293,13 +289,15 @@ export class Delivery {
       ...remarks.map(text => ({ type: 'remark', text }) as const),
     ];
     if (content.kind === 'table') {
-      const layout = await this.#layoutOf(title, content.rows);
+      const reader = await readerFor(into?.kind);
+      this.#stopped.signal.throwIfAborted();
+      const layout = await this.#layoutOf(title, content.rows, reader);
       if (layout.isPage === true)
         return this.#write({
           ...incoming,
           content: { kind: 'page', pieces: [tablePage(content.rows, layout)], start: 0 },
         });
-      const list = listOfRows(content, layout);
+      const list = reader.read(content, layout);
       const isNamedByText = content.isUnnamed && list.title !== '' && list.title.length <= titleLengthMax;
       const above =
         list.title === '' || (isNamedByText && into === undefined)
@@ -324,7 +322,10 @@ export class Delivery {
     };
     if (into !== undefined && content.kind === 'list') {
       try {
-        await addItems(session.valuesOf(into.documentId), into.kind, items, undefined, progress);
+        const target = { session, documentId: into.documentId };
+        if (into.kind === 'bookings') cuts.push(...(await addSlotItems(target, items, progress)));
+        else if (into.kind === 'poll') cuts.push(...(await addAnswerItems(target, items, progress)));
+        else await addCards(session.valuesOf(into.documentId), items, undefined, progress);
       } finally {
         this.#became.push({ ...into, title: '', path, flaws: flawsWith(cuts), added: done });
       }

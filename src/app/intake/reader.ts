@@ -5,10 +5,11 @@ import { readExported } from '../documents/exported-data.ts';
 import { titleOfFile } from '../documents/file-names.ts';
 import type { AskEncoding, Content, Flaw, IncomingFolder } from '../documents/incoming.ts';
 import { valuesOf } from '../documents/json-values.ts';
-import { columnsMax, listOfText, rowsMax, rowsOfFile, type List } from '../documents/list.ts';
+import { columnsMax, readText, rowsMax, rowsOfFile, type List } from '../documents/list.ts';
 import { foldersIn } from '../documents/manifest.ts';
 import { pageLengthMax } from '../documents/markdown-files.ts';
 import { headerRowMax } from '../documents/table-layout.ts';
+import type { ParsedRows } from '../documents/table-rows.ts';
 import { textBytesMax, type Contents, type Readable } from './contents.ts';
 import { isKanban, readKanban } from './formats/kanban.ts';
 import { isTrello, readTrello } from './formats/trello.ts';
@@ -77,8 +78,11 @@ export class Reader {
     const decoded = withFlaws(header, isDamaged ? [{ type: 'damaged-letters' }] : []);
     if (kind === 'data') return this.#data(decoded, text);
     if (kind === 'html') return [await this.#webPage(decoded, text, member.frontMatter)];
-    if (kind === 'table') return [tableOf(decoded, text)];
-    if (this.#options.asList === true) return [listOf(decoded, listOfText(text))];
+    if (kind === 'table') return [tableOf(decoded, rowsOfFile(text))];
+    if (this.#options.asList === true) {
+      const read = readText(text);
+      return ['rows' in read ? tableOf(decoded, read) : listOf(decoded, read)];
+    }
     if (exportedAt === undefined && isKanban(text))
       return [{ ...decoded, title: title || titleOfFile(path), ...readKanban(text) }];
     // A Markdown file means what Markdown says. A text file was typed without it in mind.
@@ -113,7 +117,10 @@ export class Reader {
     if (sheets.length === 0) throw new Refusal('empty');
     const folder = [...header.folder, { key: header.path, title: titleOfFile(header.path) }];
     return sheets.map(({ name, csv, flaws }) =>
-      tableOf(withFlaws(sheets.length === 1 ? header : { ...header, title: name, folder }, flaws), csv),
+      tableOf(
+        withFlaws(sheets.length === 1 ? header : { ...header, title: name, folder }, flaws),
+        rowsOfFile(csv),
+      ),
     );
   }
 
@@ -145,8 +152,7 @@ function pageOf(header: Header, text: string): Read {
   return { ...header, content: text };
 }
 
-function tableOf(header: Header, text: string): Read {
-  const table = rowsOfFile(text);
+function tableOf(header: Header, table: ParsedRows): Read {
   if (table.rows.length === 0) throw new Refusal('empty');
   if (
     table.rows.length > rowsMax + headerRowMax ||

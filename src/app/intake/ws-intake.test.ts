@@ -2,9 +2,11 @@
 import { expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { newDocumentId } from '../../base/ids.ts';
+import { readBookings } from '../../bookings/booking-sheet.ts';
 import { addDocument, readCatalogue } from '../../workspace/model/catalogue.ts';
 import { readBoard } from '../../workspace/model/board.ts';
 import { readPoll } from '../../workspace/model/poll.ts';
+import { workbookOf } from '../files/spreadsheets.ts';
 import { showSpace } from '../shell.ts';
 import { faultsInTheme } from '../testing/axe.ts';
 import { eventually } from '../testing/eventually.ts';
@@ -13,7 +15,7 @@ import { screenForEach } from '../testing/screen.ts';
 import { documentHref } from '../session/route.ts';
 import { encodedIn } from './encoded.testing.ts';
 import { previewCells } from '../documents/ws-paste-preview.ts';
-import { guessLayout } from '../documents/table-layout.ts';
+import { cardReader } from '../documents/table-reader.ts';
 
 const root = screenForEach();
 
@@ -101,7 +103,7 @@ test('a copied list becomes cards and answers, and one line stays a line', async
   paste(answer.element(), 'East\tfar\nWest\tnear');
   await page.getByRole('checkbox', { name: 'Add row 1' }).click();
   await page.getByRole('button', { name: 'Add 1 row' }).click();
-  await eventually(() => expect(answers()).toEqual(['North', 'South', 'West, near']));
+  await eventually(() => expect(answers()).toEqual(['North', 'South', 'West']));
   await userEvent.keyboard('{Escape}');
 });
 
@@ -157,7 +159,9 @@ test('an unanswered preview ends when the person goes elsewhere', { tags: 'rest'
   drop(list(), new File(['Ana,Harbour\nBo,Station'], 'a.csv'));
   await expect.element(page.getByRole('button', { name: 'Add 2 rows' })).toBeVisible();
   const rows = [['Ana', 'Harbour']];
-  const [first, second] = [1, 2].map(() => previewCells(document.body, rows, guessLayout(rows)));
+  const [first, second] = [1, 2].map(() =>
+    previewCells(document.body, { rows, reader: cardReader, guess: cardReader.guess(rows) }),
+  );
   expect(await first).toBeUndefined();
   location.hash = '#/settings';
   expect(await second).toBeUndefined();
@@ -180,5 +184,42 @@ test.each(['bookings', 'poll'] as const)(
     drop(name.element(), new File([`BEGIN:VCALENDAR\nVERSION:2.0\n${event}\nEND:VCALENDAR`], 'choir.ics'));
     await expect.element(page.getByRole('dialog')).toHaveTextContent('Rehearsal');
     await userEvent.keyboard('{Escape}');
+  },
+);
+
+test.each(['bookings', 'poll'] as const)(
+  'a workbook dropped on %s, and cells pasted there, keep their dates and no other column',
+  { tags: 'rest' },
+  async kind => {
+    const session = await open();
+    const id = newDocumentId(new Uint8Array(16));
+    session.catalogue.transact(document => addDocument(document, id, kind, 'Fair'));
+    await page.getByRole('link', { name: 'Fair' }).click();
+    const field = page.getByRole('textbox', { name: /^Add (an answer|what can)/ });
+    await expect.element(field).toBeVisible();
+    const { document: values } = session.valuesOf(id);
+    const items = () => (kind === 'poll' ? readPoll(values).answers : readBookings(values, id).bookables);
+    const head = ['Shift', 'Date', 'Start', 'End', 'Places', 'Phone'];
+    const rows = [['Cake', '3/4/2038', '14:00', '16:00', 3, '07700 900111']];
+    drop(field.element(), new File([await workbookOf([{ name: 'Shifts', head, rows }])], 'shifts.xlsx'));
+    const add = page.getByRole('button', { name: 'Add 1 row' });
+    await expect.element(add).toHaveAttribute('aria-disabled', 'true');
+    await page.getByRole('combobox', { name: 'What does 3/4/2038 mean?' }).selectOptions('day-first');
+    await expect
+      .element(page.getByRole('group', { name: 'Result' }))
+      .toHaveTextContent(/Sat 3 Apr 2038.*left out:.*“Phone”/);
+    expect(await faultsInTheme('light')).toEqual([]);
+    await add.click();
+    const cake = {
+      when: { label: 'Cake', startMs: new Date(2038, 3, 3, 14).getTime() },
+      ...(kind === 'bookings' && { places: 3 }),
+    };
+    await eventually(() => expect(items()).toMatchObject([cake]));
+
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', 'Shift\tDate\tTime\nCake\t3.4.2038\t2-4pm\nTea\t4.4.2038\t2-4pm');
+    field.element().dispatchEvent(new ClipboardEvent('paste', { clipboardData, cancelable: true }));
+    await expect.element(page.getByText(/Already there, and not added again: “Cake/)).toBeVisible();
+    expect(items()).toMatchObject([cake, { when: { label: 'Tea' } }]);
   },
 );

@@ -25,7 +25,8 @@ import { extensionOf } from '../documents/file-names.ts';
 import { filesIn } from './folders.ts';
 import type { Brought, LeftOut, Reason } from '../documents/incoming.ts';
 import { flawSentence, kindWords, outcomeSentence, reasons, words } from './words.ts';
-import type { Layout, TablePreview } from '../documents/table-layout.ts';
+import type { Layout } from '../documents/table-layout.ts';
+import type { TablePreview } from '../documents/table-reader.ts';
 import { tablePreview } from '../documents/table-preview.ts';
 import { styles } from '../documents/import-panel.styles.ts';
 
@@ -133,7 +134,9 @@ export class WsIntake extends LitElement {
     this.#hasTyped = false;
     this.shown = { type: 'looking' };
     const isList = ({ path }: Brought): boolean =>
-      kindOfFile(path) === 'table' || /^(?:txt|text)$/.test(extensionOf(path));
+      kindOfFile(path) === 'table' ||
+      kindOfFile(path) === 'excel' ||
+      /^(?:txt|text)$/.test(extensionOf(path));
     let [hasMore, asks] = [false, true];
     this.#delivery = new Delivery({
       session,

@@ -202,8 +202,8 @@ export class WsBoard extends DocumentScreen {
   }
 
   #takesCards({ key }: Column) {
-    return takesLists('board', (list, { addItems }) =>
-      this.editing.addAll(() => addItems(this.editing.values, 'board', list, key)),
+    return takesLists('board', (list, { addCards }) =>
+      this.editing.addAll(() => addCards(this.editing.values, list, key)),
     );
   }
 

@@ -18,20 +18,12 @@ export function addForm(
   choose: (kind: BookableKind) => void,
 ): TemplateResult {
   const usual = kind === 'slot' ? 1 : placesOffered;
-  const pasted = takesLists('bookings', async (items, { lineOf }) => {
-    const lines = items.map(lineOf);
-    const isPlain = kind !== 'seats' && items.every(({ places }) => places === undefined);
+  const pasted = takesLists('bookings', async (items, { addSlotItems }, remarks) => {
+    const lines = items.map(({ title }) => title);
+    const isPlain = kind !== 'seats' && items.every(({ places, when }) => (places ?? when) === undefined);
     if (isPlain && mayBeDates(lines) && (await askSlots(host, editing, usual, { lines })) !== 'text') return;
-    await editing.addAll(() => {
-      for (const item of items) {
-        const places = item.places ?? usual;
-        const bookable = {
-          title: lineOf(item),
-          kind: kind === 'slot' && places > 1 ? 'tickets' : kind,
-          places,
-        };
-        editing.values.transact(document => void addBookable(document, bookable));
-      }
+    await editing.addAll(async () => {
+      remarks.push(...(await addSlotItems(editing, items, undefined, { kind, places: usual })));
     });
   });
   const draftId = `${editing.documentId}/new`;

@@ -40,9 +40,9 @@ export function writeCalendar(events: readonly CalendarEvent[], nowMs: number): 
   return `${calendar.toString()}\r\n`;
 }
 
-/** Lines that say nothing about dates are dropped, so that a fault in one of them costs nothing. */
+/** Lines that are not used are dropped, so that a fault in one of them costs nothing. */
 const eventLine =
-  /^(?:UID|SUMMARY|STATUS|SEQUENCE|DTSTART|DTEND|DURATION|RRULE|RDATE|EXDATE|RECURRENCE-ID)[;:].*[^:;\s]/gim;
+  /^(?:UID|SUMMARY|LOCATION|STATUS|SEQUENCE|DTSTART|DTEND|DURATION|RRULE|RDATE|EXDATE|RECURRENCE-ID)[;:].*[^:;\s]/gim;
 
 const blocksOf = (text: string, name: string): string[] =>
   text.split(new RegExp(`^BEGIN:${name}`, 'im')).slice(1);
@@ -55,6 +55,7 @@ function eventOf(block: string): ICAL.Component {
     block
       .slice(0, end)
       .replace(/^BEGIN:VALARM[^]*?^END:VALARM/gim, '')
+      .replace(/^LOCATION;(?:"[^"\n]*"|[^":\n])*:?/gim, 'LOCATION:')
       .match(eventLine) ?? [];
   return ICAL.Component.fromString(['BEGIN:VEVENT', ...lines, 'END:VEVENT'].join('\n'));
 }

@@ -58,6 +58,14 @@ function startOf(event: ICAL.Component): Start {
 }
 const textOf = (event: ICAL.Component, name: string): string =>
   String(event.getFirstPropertyValue(name) ?? '');
+/** The venue is part of the name, where guests, printouts and older versions all show it. */
+function labelOf(event: ICAL.Component, master = event): string {
+  const [name = '', venue = ''] = ['summary', 'location'].map(key =>
+    (textOf(event, key) || textOf(master, key)).trim(),
+  );
+  const place = venue.split('\n').filter(Boolean).join(', ');
+  return cleanTitle(name !== '' && place !== '' ? `${name} (${place})` : name + place);
+}
 const isCancelled = (event: ICAL.Component): boolean => /cancelled/i.test(textOf(event, 'status'));
 const byRevision = (a: ICAL.Component, b: ICAL.Component): number =>
   Number(textOf(a, 'sequence')) - Number(textOf(b, 'sequence'));
@@ -176,7 +184,7 @@ export function occurrencesOf(
       return;
     dates.push({
       ...spanOf(from, to, start.isDate),
-      label: cleanTitle(textOf(event, 'summary') || textOf(master ?? event, 'summary')),
+      label: labelOf(event, master),
     });
   };
   for (const [id, { event }] of overrides) if (!excluded.has(id)) add(event, startOf(event));

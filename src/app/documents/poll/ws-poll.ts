@@ -86,10 +86,13 @@ export class WsPoll extends DocumentScreen {
     found?.focus();
   }
 
-  readonly #takesAnswers = takesLists('poll', async (list, { addItems, lineOf }) => {
-    const lines = list.map(lineOf);
-    if (mayBeDates(lines) && (await this.#addDates({ lines })) !== 'text') return;
-    await this.editing.addAll(() => addItems(this.editing.values, 'poll', list));
+  readonly #takesAnswers = takesLists('poll', async (list, { addAnswerItems }, remarks) => {
+    const lines = list.map(({ title }) => title);
+    const isPlain = list.every(({ when }) => when === undefined);
+    if (isPlain && mayBeDates(lines) && (await this.#addDates({ lines })) !== 'text') return;
+    await this.editing.addAll(async () => {
+      remarks.push(...(await addAnswerItems(this.editing, list)));
+    });
   });
 
   constructor() {

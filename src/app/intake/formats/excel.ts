@@ -1,5 +1,5 @@
 /**
- * The sheets of an `.xlsx` as Excel displays them, as CSV. numfmt applies the number formats. What is
+ * The sheets of an `.xlsx` as Excel displays them, as CSV. numfmt applies the number formats, but dates are read by value. What is
  * hidden stays out, because an import is shared with every member.
  */
 import { format, getFormatFromId, isDateFormat } from 'numfmt';
@@ -75,6 +75,16 @@ function formatsOf(styles: Element): string[] {
   });
 }
 
+/** A day or a time of day, in ISO form: its format may hide the year, or put the month first. Undefined for anything else. */
+function byValue(pattern: string, value: number): string | undefined {
+  if (!isDateFormat(pattern) || /\[[hms]+\]/i.test(pattern)) return undefined;
+  const codes = pattern.replace(/"[^"]*"|\\.|\[[^\]]*\]/g, '');
+  const parts = [];
+  if (/(?<!d)dd?(?!d)/i.test(codes)) parts.push('yyyy-mm-dd');
+  if (/h/i.test(codes)) parts.push('hh:mm:ss');
+  return parts.length === 0 ? undefined : format(parts.join(' '), value, { nbsp: false }).replace(/:00$/, '');
+}
+
 /** Undefined: it cannot be read. */
 function displayed(cell: Element, { strings, formats, epoch }: Workbook): string | undefined {
   const [type = 'n', stored = ''] = [attribute(cell, 't'), select(cell, 'v')[0]?.text];
@@ -95,7 +105,7 @@ function displayed(cell: Element, { strings, formats, epoch }: Workbook): string
   if (/^(?:general|@|)$/i.test(pattern)) return plain;
   try {
     const shift = type !== 'd' && isDateFormat(pattern) && !/\[[hms]+\]/i.test(pattern) ? epoch : 0;
-    return format(pattern, value + shift, { nbsp: false }).trim();
+    return byValue(pattern, value + shift) ?? format(pattern, value + shift, { nbsp: false }).trim();
   } catch {
     return plain;
   }

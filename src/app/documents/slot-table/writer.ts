@@ -1,0 +1,74 @@
+/** Adds the items of a list to a sheet or a poll, with their dates. Both return sentences for the person. */
+import type { DocumentId } from '../../../base/ids.ts';
+import { resourcesMax } from '../../../base/limits.ts';
+import { addBookable, readBookings } from '../../../bookings/booking-sheet.ts';
+import { fitOf, slotEdits } from '../../../bookings/dated-slots.ts';
+import { identityOf, type Dated } from '../../../ui/time-span.ts';
+import { readCatalogue } from '../../../workspace/model/catalogue.ts';
+import { addAnswer, readPoll, setSeveral } from '../../../workspace/model/poll.ts';
+import { resourcesUsed } from '../../../workspace/model/sheet.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
+import { words as sheetWords } from '../bookings/words.ts';
+import { addAll, type Progress } from '../document-writer.ts';
+import type { Seat } from '../incoming.ts';
+import type { ListItem } from '../list.ts';
+import { words } from './words.ts';
+
+interface Target {
+  readonly session: SpaceSession;
+  readonly documentId: DocumentId;
+}
+
+function withoutKnown(
+  items: readonly ListItem[],
+  existing: readonly { readonly when?: Dated | undefined }[],
+) {
+  const identities = new Set(existing.flatMap(({ when }) => (when ? identityOf(when) : [])));
+  const isKnown = ({ when }: ListItem): boolean => when !== undefined && identities.has(identityOf(when));
+  const known = items.filter(isKnown).map(({ title }) => title);
+  return {
+    fresh: items.filter(item => !isKnown(item)),
+    remarks: known.length > 0 ? [words.known(known)] : [],
+  };
+}
+
+/** `usual`: for items that name no places. */
+export async function addSlotItems(
+  { session, documentId }: Target,
+  items: readonly ListItem[],
+  progress?: Progress,
+  usual: Pick<Seat, 'kind' | 'places'> = { kind: 'slot', places: 1 },
+): Promise<string[]> {
+  const values = session.valuesOf(documentId);
+  const { fresh, remarks } = withoutKnown(items, readBookings(values.document, documentId).bookables);
+  const slots = fresh.map(({ title, when, places = usual.places }): Seat => {
+    const kind = usual.kind === 'slot' && places > 1 ? 'tickets' : usual.kind;
+    return { title, kind, places, ...(when && { when }) };
+  });
+  const used = resourcesUsed(readCatalogue(session.catalogue.document, session.firstPage), session);
+  const singles = slots.flatMap(({ kind, when }) => (kind === 'slot' && when ? when : []));
+  if (singles.length > 0 && singles.length === slots.length && fitOf(used, singles.length, 1) === 'pooled') {
+    for (const edit of slotEdits(singles, 1, true)) values.transact(edit);
+    progress?.(singles.length);
+    return [...remarks, sheetWords.room.pooled(resourcesMax)];
+  }
+  await addAll(values, slots, addBookable, progress);
+  if (used + slots.length > resourcesMax)
+    remarks.push(sheetWords.room.over(resourcesMax, Math.max(0, resourcesMax - used)));
+  return remarks;
+}
+
+/** Dates make it a poll with several choices, unless people have voted under the other rule. */
+export async function addAnswerItems(
+  { session, documentId }: Target,
+  items: readonly ListItem[],
+  progress?: Progress,
+): Promise<string[]> {
+  const values = session.valuesOf(documentId);
+  const { answers, several, voted } = readPoll(values.document);
+  const { fresh, remarks } = withoutKnown(items, answers);
+  if (!several && voted === 0 && fresh.some(({ when }) => when !== undefined))
+    values.transact(document => setSeveral(document, true));
+  await addAll(values, fresh, (document, { title, when }) => addAnswer(document, title, when), progress);
+  return remarks;
+}

@@ -16,6 +16,9 @@ const styles = css`
   label.tick {
     display: flex;
   }
+  :host([for-push]) .tick {
+    margin-top: 12px;
+  }
   p:not(:empty),
   .button {
     margin: 6px 0;

@@ -172,7 +172,9 @@ worker.addEventListener('push', event => {
 
 /** New bells go into the spaces, which only a tab can open. Without one, the person has to know. */
 async function renewPush(): Promise<void> {
-  const tabs = (await worker.clients.matchAll()).filter(({ url }) => url.includes('#/'));
+  const tabs = (await worker.clients.matchAll()).filter(({ url }) =>
+    pagePaths.test(url.slice(scope.length).replace(/[?#].*/, '')),
+  );
   for (const tab of tabs) tab.postMessage({ type: 'push-changed' });
   if (tabs.length === 0 && Notification.permission === 'granted')
     await worker.registration.showNotification('Open Peerloom to keep getting notifications', {

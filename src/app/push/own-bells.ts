@@ -47,19 +47,20 @@ export class OwnBells {
   readonly #server: string;
   /** Everything that the last finished renewal went by. */
   #renewedFor = '';
+  #subscriptionChanges = 0;
 
   constructor(session: SpaceSession, runtime: SpaceRuntime, server: string) {
     this.#session = session;
     this.#runtime = runtime;
     this.#server = server;
-    const forget = (): void => {
-      this.#renewedFor = '';
+    const changed = (): void => {
+      this.#subscriptionChanges++;
     };
     const { stopped: signal } = runtime;
-    addEventListener('push-refused', forget, { signal });
+    addEventListener('push-refused', changed, { signal });
     navigator.serviceWorker.addEventListener(
       'message',
-      ({ data }: MessageEvent<{ type?: string }>) => data.type === 'push-changed' && forget(),
+      ({ data }: MessageEvent<{ type?: string }>) => data.type === 'push-changed' && changed(),
       { signal },
     );
   }
@@ -68,6 +69,7 @@ export class OwnBells {
     const shown = { runtime: this.#runtime, mailbox: this.#session.mailbox };
     const state = [
       wantsPush(),
+      this.#subscriptionChanges,
       takesBells(shown),
       audienceOf(this.#runtime),
       Math.floor(Date.now() / dayMs),

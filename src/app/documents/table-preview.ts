@@ -123,6 +123,7 @@ export function tablePreview(props: Props): TemplateResult {
     <div class="actions">
       <button type="button" class="button quiet" @click=${stop}>${words.stop}</button>
       ${table.canBePage === true && roles.some(role => role !== 'skip') ? html`<button type="button" class="button" @click=${() => accept({ ...layout, isPage: true }, false)}>${words.makePage}</button>` : nothing}
+      ${hasMore && review ? html`<button type="button" class="button" @click=${() => accept({ ...layout, skipped: [...rows.keys()].slice(header + 1) }, false)}>${words.skip}</button>` : nothing}
       ${hasMore ? html`<button type="button" class="button" aria-disabled=${isBlocked} @click=${add(true)}>${words.addAll}</button>` : nothing}
       <button type="button" class="button primary" aria-disabled=${isBlocked} @click=${add(false)}>
         ${words.add(count)}

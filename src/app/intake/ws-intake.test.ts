@@ -201,7 +201,19 @@ test.each(['bookings', 'poll'] as const)(
     const items = () => (kind === 'poll' ? readPoll(values).answers : readBookings(values, id).bookables);
     const head = ['Shift', 'Date', 'Start', 'End', 'Places', 'Phone'];
     const rows = [['Cake', '3/4/2038', '14:00', '16:00', 3, '07700 900111']];
-    drop(field.element(), new File([await workbookOf([{ name: 'Shifts', head, rows }])], 'shifts.xlsx'));
+    drop(
+      field.element(),
+      new File(
+        [
+          await workbookOf([
+            { name: 'Cover', head: ['Fair'], rows: [] },
+            { name: 'Shifts', head, rows },
+          ]),
+        ],
+        'shifts.xlsx',
+      ),
+    );
+    await page.getByRole('button', { name: 'Skip this table' }).click();
     const add = page.getByRole('button', { name: 'Add 1 row' });
     await expect.element(add).toHaveAttribute('aria-disabled', 'true');
     await page.getByRole('combobox', { name: 'What does 3/4/2038 mean?' }).selectOptions('day-first');

@@ -107,6 +107,10 @@ test('columns that are not mapped are named, and join no title', () => {
   expect(read('Slot;Contact\nKayak;Bo\n;Mia').slots).toEqual(['Kayak × 1']);
 });
 
+test('a header alone says so', () => {
+  expect(read(head).said).toContain('no rows below');
+});
+
 test('what could mean two things is asked', () => {
   const text = `${head}\nCake;3/4/2038;2:00;4:00;3`;
   expect(read(text)).toMatchObject({ slots: [], isEvident: false });

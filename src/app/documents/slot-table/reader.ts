@@ -94,6 +94,7 @@ function readSlots(table: ParsedRows, layout: Layout, zone: string): List & { qu
       : [],
   );
   const { title, remarks } = frameOf(table, layout);
+  if (body.length === 0) remarks.push(words.onlyHeader);
   if (unmapped.length > 0) remarks.push(words.unmapped(unmapped));
   if (cut.length > 0) remarks.push(words.cut(cut));
   remarks.push(...problems.slice(0, problemsShownMax));

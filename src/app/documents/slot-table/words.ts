@@ -6,6 +6,7 @@ export const words = {
   column: (number: number) => `column ${String(number)}`,
   unmapped: (names: readonly string[]) =>
     `Columns left out: ${names.map(name => examples([name])).join(', ')}.`,
+  onlyHeader: 'There are no rows below the header.',
   whichOrder: (date: string) => `What does ${date} mean?`,
   orders: { '': 'Choose…', 'day-first': 'Day, then month', 'month-first': 'Month, then day' },
   whichHalf: (hours: string) => `When is ${hours}?`,

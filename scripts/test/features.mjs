@@ -33,6 +33,7 @@ export const FEATURES = [
   ['attached files', 'app/attachments', 'e2e/attachments.spec.ts › files are dropped and pasted'],
   ['relayed links', 'net', 'src/net/node-webrtc/relayed.test.ts'],
   ['a class that types at once', 'replica', 'src/sim/sync/classroom.test.ts [SYNC70] among twelve'],
+  ['spreadsheets of slots', 'app/documents', 'src/app/documents/slot-table/reader.test.ts'],
   ['import', 'app/intake', 'src/app/intake/ws-intake.test.ts'],
   ['export', 'app/files', 'src/app/files/files.test.ts'],
   ['joining without a server', 'app/sharing', 'src/app/sharing/ws-paste.test.ts'],
@@ -72,6 +73,9 @@ export const FEATURES = [
   ['the installed server', 'signaling-server', 'scripts/package.test.ts its commands > peerloom serves the app'],
   ['frozen tabs', 'space/services', 'src/space/services/first-seat.test.ts'],
   ['phones on one network, and renewed certificates', 'signaling-server', 'signaling-server/hosting.test.ts'],
+  ['slow lines', 'signaling-server', 'src/net/node-webrtc/slow-lines.test.ts'],
+  ['a school behind one address', 'signaling-server', 'signaling-server/school.test.ts'],
+  ['a restored mailbox folder', 'signaling-server', 'src/space/services/restored-host.test.ts'],
   ['several server processes', 'signaling-server/nats', 'signaling-server/nats/nats.test.ts rooms across processes'],
 ];
 

@@ -96,7 +96,6 @@ async function meet(line: Line, slowSide: 'dials' | 'answers'): Promise<string[]
 
 test.each([
   [2000, 'dials', 30_000],
-  [2000, 'answers', 30_000],
   [5000, 'dials', 70_000],
   [5000, 'answers', 70_000],
 ] as const)(

@@ -5,7 +5,7 @@ import { addGuestDocuments, pollId } from '../../sim/year/guests.ts';
 import type { VirtualWorld } from '../../sim/year/world.ts';
 import { inClub, keepOnly } from './club.testing.ts';
 
-const ways = ['while the server runs', 'after an hour’s outage', 'over the present files'] as const;
+const ways = ['while the server runs', 'after a long outage', 'over the present files'] as const;
 
 /** Returns a function that restores the backup, and then lets a minute pass. */
 function backUp(world: VirtualWorld, way: (typeof ways)[number]): () => Promise<void> {
@@ -17,7 +17,7 @@ function backUp(world: VirtualWorld, way: (typeof ways)[number]): () => Promise<
   }));
   return async () => {
     host.isDown = way !== 'while the server runs';
-    await world.sleep(way === 'after an hour’s outage' ? 3_600_000 : 100_000);
+    await world.sleep(way === 'after a long outage' ? 600_000 : 100_000);
     if (way !== 'over the present files') host.folder.clear();
     for (const { name, visitedMs, parts } of backup)
       host.folder.set(name, {

@@ -4,6 +4,7 @@
  * accused instead. Only signed records of a higher incarnation end it. And nobody is buried on the
  * word of one member while another one is watching.
  */
+import { deadlineMs, type Deadline } from '../base/deadlines.ts';
 import type { ReplicaId } from '../base/ids.ts';
 import { incarnationsAheadMax } from '../base/limits.ts';
 import type { Random } from '../base/ports.ts';
@@ -36,6 +37,7 @@ export interface AccusationsContext {
   readonly monitor: HeartbeatMonitor;
   readonly overlay: Overlay;
   readonly nowMs: () => number;
+  roundTripMsTo(peer: ReplicaId): number | undefined;
   /** Somebody believes something false about us, under this incarnation. */
   refute(incarnation: number): void;
   refuse(reason: string, from: ReplicaId): void;
@@ -54,6 +56,9 @@ const islandsEveryMs = 1000;
  * How many members on average dial one that is cut off. If everyone did, it could be a thousand.
  */
 const islandDiallers = 4;
+
+/** A neighbour needs a round trip to refute, and a full TCP window stalls each way for another. */
+const refutationDeadline: Deadline = { minMs: 0, roundTrips: 4, maxMs: 20_000 };
 
 type SuspectRumour = Extract<Rumour, { type: 'suspect' }>;
 type DeadRumour = Extract<Rumour, { type: 'dead' }>;
@@ -200,7 +205,7 @@ export class Accusations {
     }
     const waitsMs = suspicion.accuses(self) ? 0 : bystanderWaitsMs;
     if (suspicion.remainingMs(nowMs, health.stretch) + waitsMs > 0) return;
-    if (monitor.hears(replicaId)) return;
+    if (monitor.hears(replicaId) || nowMs - suspicion.sinceMs < this.#refutationMs(replicaId)) return;
     const { incarnation } = member;
     const tired = nowMs - suspicion.sinceMs >= witnessPatience * suspicionMaxMs * health.stretch;
     if (suspicion.confirmations === 0 && !tired && this.#hasSilentWitness(member, suspicion)) {
@@ -213,6 +218,12 @@ export class Accusations {
     const { confirmations } = suspicion;
     this.#context.trace({ type: 'buried', replicaId, incarnation, confirmations });
     this.#bury(replicaId, { type: 'dead', replicaId, incarnation, ageS: 0 }, nowMs, undefined);
+  }
+
+  /** MEM20. */
+  #refutationMs(peer: ReplicaId): number {
+    if (!this.#context.overlay.active.has(peer)) return 0;
+    return deadlineMs(refutationDeadline, this.#context.roundTripMsTo(peer) ?? Infinity);
   }
 
   /** Whether a healthy member watches it and does not accuse it. */

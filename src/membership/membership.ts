@@ -140,6 +140,7 @@ export class Membership {
       outbox: this.#outbox,
       monitor: this.#monitor,
       overlay: this.#overlay,
+      roundTripMsTo: peer => this.#roundTrips.ms(peer),
       refute: incarnation => {
         if (incarnation < this.#own.incarnation) return;
         this.#health.worse();

@@ -3,6 +3,7 @@
  * which links carry anything. The exchange handles what is said on a link that is up. SPEC.md in
  * src/sync: SYNC15, SYNC16, SYNC18.
  */
+import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { TraceEvent } from '../../base/trace.ts';
 import { heartbeatEveryMs, wakeAfterMs } from '../../membership/config.ts';
@@ -16,6 +17,8 @@ import { dropAfterMs, helloEveryMs, openLink, silentAfterMs, type Link, type Pee
 import type { Presence } from './presence.ts';
 
 const overdueMs = 1.25 * heartbeatEveryMs;
+/** A full window or a lost packet silences a link for a round trip or two. */
+const silenceDeadline: Deadline = { minMs: dropAfterMs, roundTrips: 4, maxMs: 20_000 };
 
 export interface LinkTableContext {
   readonly replicaId: ReplicaId;
@@ -211,7 +214,8 @@ export class LinkTable {
   }
 
   #tickLink(link: Link, nowMs: number): void {
-    if (nowMs - link.heardMs > dropAfterMs) {
+    const roundTripMs = link.peer && this.#context.members.roundTripMsTo(link.peer);
+    if (nowMs - link.heardMs > deadlineMs(silenceDeadline, roundTripMs)) {
       this.drop(link, 'silent');
       return;
     }

@@ -7,15 +7,17 @@
  * and that end answers where the first record came. A tunnel stays on its socket and ends with it.
  */
 import { assertNever } from '../../../base/assert.ts';
+import { deadlineMs, type Deadline } from '../../../base/deadlines.ts';
 import type { Random } from '../../../base/ports.ts';
 import type { LinkId } from '../../transport.ts';
 import type { Platform } from '../platform.ts';
+import { longestRoundTripMs } from '../server-round-trips.ts';
 import { Records, type LinkRecord } from './records.ts';
 import { RelayRoom } from './relay-room.ts';
 import type { FromTunnel, ToTunnel, TunnelConfig, TunnelEnd, TunnelEvent } from './tunnel-messages.ts';
 
 /** A socket without tunnels stays this long: goodbyes leave, and a link that was lost comes back. */
-const lingerMs = 5_000;
+const linger: Deadline = { minMs: 5_000, roundTrips: 4, maxMs: 20_000 };
 /** How long we believe a server that relays nothing. */
 const relayOffMs = 60_000;
 
@@ -163,9 +165,12 @@ export class Tunnels {
 
   #linger(): void {
     clearTimeout(this.#lingering);
-    this.#lingering = setTimeout(() => {
-      this.#leaveUnused();
-    }, lingerMs);
+    this.#lingering = setTimeout(
+      () => {
+        this.#leaveUnused();
+      },
+      deadlineMs(linger, longestRoundTripMs([...this.#rooms.keys()])),
+    );
   }
 
   #leaveUnused(): void {

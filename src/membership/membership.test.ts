@@ -360,3 +360,15 @@ test('[MEM43] signatures come in any order, and one that fails is asked for agai
   for (const token of asked()) member.step({ type: 'signed', token, signature });
   expect([...member.members()].map(({ record }) => record.name)).toEqual(['Bo']);
 });
+
+test('[MEM20] with round trips of 5 s, a neighbour survives a silence of two, and still dies of a crash', () => {
+  const { crowd, nodes } = settled(2, { latencyMs: [2500, 2500] });
+  const slow = at(nodes, 1);
+  crowd.run(crowd.nowMs + 60_000);
+  crowd.cut(at(nodes, 0), slow);
+  expect(crowd.run(crowd.nowMs + 10_000, () => all(crowd, slow, 'dead'))).toBe(false);
+  crowd.mend(at(nodes, 0), slow);
+  expect(crowd.run(crowd.nowMs + 30_000, () => all(crowd, slow, 'dead'))).toBe(false);
+  crowd.crash(slow);
+  expect(crowd.run(crowd.nowMs + 30_000, () => all(crowd, slow, 'dead'))).toBe(true);
+});

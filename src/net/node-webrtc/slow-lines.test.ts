@@ -86,7 +86,8 @@ async function meet(line: Line, slowSide: 'dials' | 'answers'): Promise<string[]
   const rooms = new Rooms(2);
   const space = newSpace();
   const slow = { ...placeBehind(line, rooms), self: (slowSide === 'dials' ? 'f' : '1').repeat(32) };
-  const fast = { ...placeBehind({ roundTripMs: 0 }, rooms), self: '8'.repeat(32) };
+  // Not 0: fake timers without a delay can overtake each other.
+  const fast = { ...placeBehind({ roundTripMs: 20 }, rooms), self: '8'.repeat(32) };
   ends.push(await openEnd(slow, space, 1), await openEnd(fast, space, 2));
   const events: string[] = [];
   ends[0]!.transport.subscribe(({ type }) => type.startsWith('link-') && events.push(type));

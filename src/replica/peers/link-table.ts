@@ -28,6 +28,7 @@ export interface LinkTableContext {
     linkUp(peer: ReplicaId, linkId: LinkId): void;
     linkDown(peer: ReplicaId): void;
     heard(peer: ReplicaId): void;
+    roundTripMsTo(peer: ReplicaId): number | undefined;
     /** Whether membership has stopped hearing the peer; undefined if it does not watch it. */
     isSilent(peer: ReplicaId): boolean | undefined;
   };

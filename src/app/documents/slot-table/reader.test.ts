@@ -83,13 +83,13 @@ test.each([
 ])('Excel’s dates are read by value, also as %s and %s', async (day, time) => {
   const number = (value: number, format: string) => ({ value, format, type: Number });
   const row = [
-    { value: 'Cake' },
+    { value: 'Cake', type: String },
     number(50_575, day),
     number(0.583333333, time),
     number(16 / 24, time),
     number(3, '0'),
   ];
-  const data = [head.split(';').map(value => ({ value })), row];
+  const data = [head.split(';').map(value => ({ value, type: String })), row];
   const file = await generateXlsxFileSync([{ sheet: 'Shifts', data }], undefined, undefined, () =>
     Promise.reject(new Error('no pictures')),
   );

@@ -90,8 +90,11 @@ test.each([
     number(3, '0'),
   ];
   const data = [head.split(';').map(value => ({ value, type: String })), row];
-  const file = await generateXlsxFileSync([{ sheet: 'Shifts', data }], undefined, undefined, () =>
-    Promise.reject(new Error('no pictures')),
+  const file = await generateXlsxFileSync(
+    [{ sheet: 'Shifts', data, columns: [{ width: 9 }], stickyRowsCount: 1 }],
+    undefined,
+    undefined,
+    () => Promise.reject(new Error('no pictures')),
   );
   const [sheet] = await readExcel(new Uint8Array(await file.arrayBuffer()));
   expect(read(sheet!.csv)).toEqual(evident);

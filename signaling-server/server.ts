@@ -25,6 +25,7 @@ import { WebSocketServer } from 'ws';
 import { publicAddressHeader, signalingPath, signalingTextBytesMax } from '../src/net/signaling.ts';
 import { callerOf, isLoopback, originOf } from './addresses.ts';
 import { Admission, type Refusal } from './admission.ts';
+import { limitLog } from './limit-log.ts';
 import { OtherServers } from './other-servers.ts';
 import { Metrics } from './metrics.ts';
 import { answerVitals, isVitalsPath, type MailboxHealth } from './endpoints.ts';
@@ -32,13 +33,14 @@ import { FrameBuckets } from './frame-buckets.ts';
 import { hostNameOf, securityHeaders } from './headers.ts';
 import { HostingFaults } from './hosting-faults.ts';
 import { IceServers, type IceOptions } from './ice-servers.ts';
-import { defaultLimits, type ServerLimits } from './limits.mjs';
+import { limitsWith, type ServerLimits } from './limits.mjs';
 import { PlainConnections } from './plain-connections.ts';
 import type { MailboxWatchers, RelaySettings } from './relay.ts';
 import { Relays } from './relays.ts';
 import { Rooms } from './rooms.ts';
 import { answer, StaticFiles } from './static.ts';
 import { startStun } from './stun.ts';
+import { throttledLog, type Log } from './throttled-log.ts';
 import { Topics } from './y-webrtc/topics.ts';
 import { addTls, redirectToHttps, type KeyPair } from './tls-port.ts';
 
@@ -95,8 +97,10 @@ export interface Cluster {
     publish(subject: string, text: string): unknown;
   };
   /** Connects in the background, and again whenever it has to. */
-  open(): void;
+  open(markers: FolderMarkers | undefined, warn: Log): void;
   isConnected(): boolean;
+  /** A sentence, while the processes do not share one mailbox folder. */
+  folderProblem(): string | undefined;
   close(): Promise<void>;
 }
 
@@ -105,7 +109,14 @@ export type MailboxParts = Pick<RelaySettings, 'metrics' | 'limits' | 'nowMs'> &
   readonly bus?: Cluster['bus'] | undefined;
 };
 
+/** Files by which processes recognise a shared folder. Both resolve to false if the disk fails. */
+export interface FolderMarkers {
+  leave(id: string): Promise<boolean>;
+  has(id: string): Promise<boolean>;
+}
+
 export interface MailboxHost {
+  readonly markers?: FolderMarkers | undefined;
   readonly watchers: MailboxWatchers;
   /** Never rejects. */
   serve(request: IncomingMessage, response: ServerResponse, address: string): Promise<void>;
@@ -114,7 +125,10 @@ export interface MailboxHost {
   close(): void;
 }
 
-export type PushHost = Pick<MailboxHost, 'serve'>;
+export interface PushHost extends Pick<MailboxHost, 'serve'> {
+  /** Sends what still waits, for `drainMs` at most. */
+  close(): Promise<void>;
+}
 
 export interface SignalingServer {
   readonly hasMailboxes: boolean;
@@ -128,6 +142,8 @@ export interface SignalingServer {
   unref(): void;
   /** For connections from now on. */
   useCertificate(pair: KeyPair): void;
+  /** Replaces `lanAddress`. Undefined: pages hand out none. */
+  useLanAddress(address: string | undefined): void;
   /**
    * Another way to the relay, for code in this process and only on this computer: a certificate
    * names other hosts. Resolves with its address.
@@ -142,20 +158,21 @@ export interface SignalingServer {
 
 /** Rejects with Node's own error if the port is not available (`code` EADDRINUSE, EACCES …). */
 export async function createSignalingServer(options: SignalingServerOptions): Promise<SignalingServer> {
-  const limits: ServerLimits = { ...defaultLimits, ...options.limits };
-  const metrics = new Metrics();
+  const limits = limitsWith(options.limits ?? {});
+  const nowMs = (): number => performance.now();
+  const log = throttledLog({ warn: options.warn, nowMs });
+  const metrics = new Metrics(limitLog(limits, log));
   const rooms = new Rooms(limits.rooms);
   const topics = options.withoutYWebrtc === true ? undefined : new Topics(limits);
   const trustedHops = options.trustedHops ?? 0;
   const admission = new Admission({ limits, origins: options.origins ?? [], trustedHops });
   const tls = options.tls !== undefined;
   const files = new StaticFiles(options.distDir, new OtherServers(options.also ?? []));
-  const nowMs = (): number => performance.now();
   const frames = options.withoutRelay === true ? undefined : new FrameBuckets(limits);
   const parts = { rooms, topics, frames, metrics, limits, nowMs };
   const cluster = options.createCluster?.(parts);
   const mailboxes = await options.openMailboxes?.({ ...parts, warn: options.warn, bus: cluster?.bus });
-  const push = await options.openPush?.(parts);
+  const push = await options.openPush?.({ ...parts, warn: options.warn });
   const faults = new HostingFaults({
     trustedHops,
     admission,
@@ -165,6 +182,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     wallMs: () => Date.now(),
   });
   let draining = false;
+  let { lanAddress } = options;
 
   const needsHttps = ({ socket, headers }: IncomingMessage): boolean =>
     tls &&
@@ -179,6 +197,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       connections: admission.connections.all,
       draining,
       nats: cluster?.isConnected(),
+      problem: cluster?.folderProblem(),
       metrics,
     });
   const onRequest = (request: IncomingMessage, response: ServerResponse): void => {
@@ -193,15 +212,17 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     if (refusal !== undefined) {
       metrics.add('requestsRefused', refusal.reason);
       const status = Number.parseInt(refusal.status, 10);
-      answer(response, status, 'Not now.', { ...headers, 'retry-after': '5', connection: 'close' });
+      // Released pages know the short answer (src/net/webrtc/server-check.ts). The long one is for a person.
+      const sentence = draining || request.url?.startsWith(signalingPath) ? 'Not now.' : tooManyRequests;
+      answer(response, status, sentence, { ...headers, 'retry-after': '5', connection: 'close' });
       return;
     }
     if (needsHttps(request)) {
       redirectToHttps(request, response);
       return;
     }
-    if (options.lanAddress !== undefined)
-      response.setHeader(publicAddressHeader, `${originOf('https', options.lanAddress, at.port)}/`);
+    if (lanAddress !== undefined)
+      response.setHeader(publicAddressHeader, `${originOf('https', lanAddress, at.port)}/`);
     if (request.method === 'POST' && request.url === '/mailbox') {
       onOffer(mailboxes, request, response, address);
       return;
@@ -210,7 +231,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       onOffer(push, request, response, address);
       return;
     }
-    if (faults.request(request, response, address)) return;
+    if (faults.request(request, response, address, nowMs())) return;
     files.serve(request, response).catch(() => {
       metrics.add('failures', 'static');
       if (response.headersSent) response.destroy();
@@ -219,7 +240,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   };
   /** Pages ask to find out, so a server without this offer says so without an error. */
   const onOffer = (
-    offer: PushHost | undefined,
+    offer: Pick<MailboxHost, 'serve'> | undefined,
     request: IncomingMessage,
     response: ServerResponse,
     address: string,
@@ -233,9 +254,10 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     // Checked once a second; with Node's own half a minute, a half-open socket would live that
     // long.
     connectionsCheckingInterval: Math.min(1000, limits.headersMs),
-    headersTimeout: limits.headersMs,
+    // Node refuses to start if this is the longer one.
+    headersTimeout: Math.min(limits.headersMs, limits.requestMs),
     requestTimeout: limits.requestMs,
-    keepAliveTimeout: limits.headersMs,
+    keepAliveTimeout: trustedHops > 0 ? limits.proxyKeepAliveMs : limits.keepAliveMs,
   };
   const http = createHttpServer(timeouts, onRequest);
   const secure = options.tls && addTls(http, options.tls, limits.headersMs);
@@ -291,7 +313,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     watchers: mailboxes?.watchers,
     wallMs: () => Date.now(),
   };
-  cluster?.open();
+  cluster?.open(mailboxes?.markers, log);
   const relays = new Relays(settings, { below: randomInt });
   const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
     socket.on('error', upgradeFailed);
@@ -345,7 +367,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
 
   const drain = async (): Promise<void> => {
     draining = true;
-    await relays.letGo();
+    await Promise.all([relays.letGo(), push?.close()]);
     await cluster?.close();
     clearInterval(pinging);
     mailboxes?.close();
@@ -377,6 +399,9 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       secure?.setSecureContext(pair);
       faults.useCertificate(pair.cert);
     },
+    useLanAddress: address => {
+      lanAddress = address;
+    },
     openInside,
     close,
     hasMailboxes: mailboxes !== undefined,
@@ -384,6 +409,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
 }
 
 const closeGraceMs = 200;
+const tooManyRequests = 'This server has had too many requests from your network. Try again in a minute.';
 const leaving: Refusal = { status: '503 Service Unavailable', reason: 'draining' };
 const notHere: Refusal = { status: '404 Not Found', reason: 'path' };
 

@@ -43,13 +43,12 @@ export function restoreFences(units: readonly Unit[], roles: Roles): Unit[] {
   });
 }
 
-/** Two ticks leave two characters in a box, and undoing a tick can leave none. */
+/** Ticks and their undos can leave any number of characters in a box. It is ticked only if all of them are ticks. */
 function withWholeBox(prefix: readonly Unit[]): Unit[] {
   const [box] = textOf(prefix).matchAll(boxContent);
   if (box === undefined) return [...prefix];
-  return box[0] === ''
-    ? prefix.toSpliced(box.index, 0, { text: ' ' })
-    : prefix.toSpliced(box.index + 1, box[0].length - 1);
+  const content = prefix.slice(box.index, box.index + box[0].length);
+  return prefix.toSpliced(box.index, content.length, content.find(isBlank) ?? content[0] ?? { text: ' ' });
 }
 
 /** Ticking and indenting change a prefix without making it another. */

@@ -3,8 +3,7 @@ import { changesTo, restoreMarkup } from '../../editor/markup/restore.ts';
 import { assign, runsOf, spanOf, textOf, unitsOf } from '../../editor/markup/roles.ts';
 import type { Roles, Span, Unit } from '../../editor/markup/roles.ts';
 import { repeatedBreaks } from './own-lines.ts';
-import { after, areConcurrent, isIn, isUndo, shownOf, type Char, type Repair } from './weave.ts';
-import { boxContent } from '../../../workspace/text/line-marks.ts';
+import { after, areConcurrent, isIn, shownOf, type Char, type Repair } from './weave.ts';
 
 const editOf = (unit: Unit | undefined) => (unit as Partial<Char> | undefined)?.insertedBy;
 
@@ -23,15 +22,6 @@ function orphanedPrefixes(chars: readonly Char[], roles: Roles): Char[] {
         return next.deletedBy.some(other => areConcurrent(edit, other));
     }
     return false;
-  });
-}
-
-/** Undoing a tick that a repair has dropped brings the blank back beside the other person's tick. The blank stays. */
-function undoneTicks(shown: readonly Char[], roles: Roles): Char[] {
-  return [...textOf(shown).matchAll(boxContent)].flatMap(({ index, 0: { length } }) => {
-    const box = shown.slice(index, index + length).filter(char => roles.has(char));
-    const restored = box.find(({ insertedBy }) => insertedBy && isUndo(insertedBy));
-    return restored ? box.filter(char => char !== restored) : [];
   });
 }
 
@@ -83,7 +73,6 @@ export function repairMarkup(
   const deleted = new Set([
     ...chars.filter(({ isShown, at }) => !isShown || leaving.has(at) || repair.deleted.has(at)),
     ...orphanedPrefixes(chars, roles),
-    ...undoneTicks(shown, roles),
     ...repeatedBreaks(chars, roles),
   ]);
   const units = [

@@ -4,6 +4,7 @@
  */
 import { parse } from 'yaml';
 import { frontMatterEnd } from '../../workspace/model/front-matter.ts';
+import { marksOf } from '../../workspace/text/line-marks.ts';
 import { shownText } from '../../workspace/text/shown-text.ts';
 import { textsOf, valuesOf } from '../documents/json-values.ts';
 
@@ -66,6 +67,11 @@ function logseqProperties(text: string): FrontMatter {
 /** What links may call a page besides its file's name: its title, its aliases and its first heading. */
 export function namesOfPage(text: string): readonly string[] {
   const { end, title, aliases } = frontMatterOf(text);
-  const [, heading = ''] = /^(?:- )?#{1,6} +(.{1,400})$/m.exec(text.slice(end, end + unitsMax)) ?? [];
+  const lines = text
+    .slice(end, end + unitsMax)
+    .split(/\r?\n/)
+    .map(marksOf);
+  const first = lines.find(one => one.heading !== '' && one.words !== '' && one.quotes + one.indent === '');
+  const heading = first?.words.slice(0, 400) ?? '';
   return [title, ...aliases, heading, shownText(`# ${heading}`, { labels: 'all' }).text];
 }

@@ -2,12 +2,13 @@
  * Text that people wrote as text, on its way into Markdown: a card called `# 1 | **x** <b>` is that
  * to every reader of the file. Only marks that a reader could see get a backslash.
  */
+import { escapeMarks } from '../text/line-marks.ts';
 import { addressAt } from './bare-address.ts';
 import { safeHref } from './safe-href.ts';
 
 const marks = /[\\`*_~[\]<|]|&(?=#?\w+;)|(?<!\S)#/g;
-/** Marks that count only where a line begins: of lists, rules, quotes and headings. */
-const first = /^(?:[-+=>:]|\d{1,9}(?=[.)](?:\s|$)))/;
+/** At a line's start these can also make a rule, a heading's underline or a table's second row. */
+const first = /^[-+=:]/;
 /** What Markdown would make a link of, and its own marks are part of the address there. */
 const address = /https?:\/\/|www\.|[\w.+-]@/gi;
 
@@ -27,10 +28,9 @@ export function literal(text: string): string {
   }
   written += withoutMarks(text.slice(from));
   // A blank at either end would be taken away, or make the line code.
-  return written
-    .replace(first, mark => (/\d$/.test(mark) ? mark : `\\${mark}`))
-    .replace(/^(\d{1,9})([.)])(?=\s|$)/, '$1\\$2')
-    .replace(/^[ \t]|[ \t]$/g, blank => (blank === ' ' ? '&#32;' : '&#9;'));
+  return escapeMarks(
+    written.replace(first, '\\$&').replace(/^[ \t]|[ \t]$/g, blank => (blank === ' ' ? '&#32;' : '&#9;')),
+  );
 }
 
 function withoutMarks(text: string, isAddress = false): string {

@@ -54,3 +54,21 @@ export function marksOf(line: string): LineMarks {
   const boxAt = all.length - box.length - heading.length;
   return { quotes, indent, sign, gap, box, heading, words: line.slice(all.length), kind, number, boxAt };
 }
+
+/** Keeps a line of text from beginning with marks. A bare mark counts, since it would be an empty item. */
+export const escapeMarks = (line: string): string =>
+  prefixOf(`${line.trimEnd()} `) === '' ? line : line.replace(/[^\s\d]/, '\\$&');
+
+/** The numbers of the nested items that a line begins. `end`: the offset behind the full stop. */
+export const itemNumbersOf = (line: string): { digits: string; from: number; end: number }[] =>
+  [...prefixOf(line).matchAll(/\d+/g)].map(({ index, 0: digits }) => ({
+    digits,
+    from: index,
+    end: index + digits.length + 1,
+  }));
+
+/** What someone has typed who is beginning a list: `-` or `1. `. */
+export function isEmptyFirstItem(line: string): boolean {
+  const { sign, number } = marksOf(line);
+  return line.trimEnd() === '-' || (number === 1 && line.trimEnd() === sign);
+}

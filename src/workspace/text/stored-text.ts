@@ -4,6 +4,7 @@ import { escapeWords } from '../../space/pages/escape.ts';
 import { lineAt } from '../../space/tables/syntax.ts';
 import { addressAt } from '../export/bare-address.ts';
 import { safeHref } from '../export/safe-href.ts';
+import { escapeMarks } from './line-marks.ts';
 import type { TextRange } from './positions.ts';
 import { markdownParser } from './syntax/parser.ts';
 
@@ -20,21 +21,20 @@ export function literalWords(text: string): string {
   return written + escapeWords(text.slice(from));
 }
 
+/** Keeps a line from being code, a rule or a heading's underline, and from beginning with marks. */
+const literalStart = (line: string): string =>
+  escapeMarks(
+    line
+      .replace(/^(?: {4}| *\t)\s*(?=\S)/, indent => '\u00a0'.repeat(indent.replaceAll('\t', '    ').length))
+      .replace(/^ *(?=[-=+][-=+\s]*$)/, '$&\\'),
+  );
+
 /** Markdown that shows exactly `text`. */
 export function literalText(text: string, beginsLine = true): string {
   return text
     .split('\n')
     .map(literalWords)
-    .map((line, n) =>
-      n === 0 && !beginsLine
-        ? line
-        : line
-            // Markdown would make it code.
-            .replace(/^(?: {4}| *\t)\s*(?=\S)/, indent =>
-              '\u00a0'.repeat(indent.replaceAll('\t', '    ').length),
-            )
-            .replace(/^ *(?:\d{1,9}(?=[.)](?:\s|$))|(?=>|(?:[-+]|#{1,6})(?:\s|$)|[-=+][-=+\s]*$))/, '$&\\'),
-    )
+    .map((line, n) => (n === 0 && !beginsLine ? line : literalStart(line)))
     .join('\n');
 }
 

@@ -5,7 +5,7 @@ import { isReferredTo, starsInWords } from '../../../workspace/text/stored-text.
 import { definitionPattern } from './layout.ts';
 import { readInline } from './read.ts';
 import { unitsOf } from './roles.ts';
-import { marksOf, prefixOf } from '../../../workspace/text/line-marks.ts';
+import { itemNumbersOf, marksOf, prefixOf } from '../../../workspace/text/line-marks.ts';
 import { listItemAt, numberAfter } from '../list-model.ts';
 
 /** The text ends in code or an address, where a backslash would stay. */
@@ -40,16 +40,13 @@ export function escapesFor(doc: Text, typed: Stretch, old: string): number[] {
   const line = doc.lineAt(typed.to);
   const escapes = literalStars(line, typed);
   const prefix = prefixOf(line.text);
-  const numbersIn = (text: string): number => text.split(/\d[.)]/).length;
 
-  const [, lead = '', number] = /^(.*?)(\d+)[.)]\s$/.exec(prefix) ?? [];
-  const isNew = numbersIn(prefix) > numbersIn(prefixOf(old));
-  if (
-    number !== undefined &&
-    isNew &&
-    (/[^\s>]/.test(lead) || number !== String(nextNumber(doc, line, lead)))
-  )
-    escapes.push(line.from + prefix.length - 2);
+  const number = itemNumbersOf(line.text).slice(itemNumbersOf(old).length).at(-1);
+  if (number?.end === prefix.length - 1) {
+    const lead = prefix.slice(0, number.from);
+    if (/[^\s>]/.test(lead) || number.digits !== String(nextNumber(doc, line, lead)))
+      escapes.push(line.from + number.end - 1);
+  }
 
   const [, label] = definitionPattern.exec(line.text.slice(prefix.length)) ?? [];
   if (label !== undefined && !definitionPattern.test(old.slice(prefixOf(old).length))) {

@@ -3,6 +3,7 @@
  * card, then the archive below `***`, and a comment with the settings.
  */
 import { frontMatterEnd } from '../../../workspace/model/front-matter.ts';
+import { marksOf } from '../../../workspace/text/line-marks.ts';
 import { boardOf } from '../../documents/incoming-board.ts';
 import type { BoardContent, IncomingCard } from '../../documents/incoming.ts';
 import { Refusal } from '../member.ts';
@@ -16,7 +17,9 @@ const tags = /(?<=^|\s)#([\p{L}\p{M}\p{N}_/-]*[\p{L}_][\p{L}\p{M}\p{N}_/-]*)/gu;
 const date = /(?<!@)@\{([^{}]+)\}|@\[\[([^[\]]+)\]\]|📅 ?(\d{4}-\d\d-\d\d)|\[due:: ?([^[\]]+)\]/u;
 
 function cardOf(lines: readonly string[], isArchived: boolean): IncomingCard {
-  const [, box = ' ', first = ''] = /^[-*+] ?(?:\[(.)\] ?)?(.*)$/su.exec(lines[0] ?? '') ?? [];
+  const [item = ''] = lines;
+  // Obsidian allows any character in a box.
+  const [, box = ' ', first = ''] = /^(?:\[(.)\] ?)?(.*)$/su.exec(item.slice(marksOf(item).boxAt)) ?? [];
   let text = [first, ...lines.slice(1).map(line => line.replace(/^(?:\t| {1,4})/, ''))]
     .join('\n')
     .replace(/<br\s*\/?>/g, '\n')
@@ -61,16 +64,18 @@ export function readKanban(text: string): { content: BoardContent } {
   const lanes: { title: string; isArchive: boolean; items: string[][] }[] = [];
   let isArchive = false;
   for (const line of body.split('\n')) {
-    const [, heading] = /^#{1,6} +(.*)$/.exec(line) ?? [];
+    const { quotes, indent, sign, heading, words } = marksOf(line);
+    const isOutermost = quotes + indent === '';
+    const isCard = isOutermost && sign.length === 1;
     const item = lanes.at(-1)?.items.at(-1);
-    if (heading !== undefined)
-      lanes.push({ title: heading.replace(/<br>/g, ' ').trim(), isArchive, items: [] });
+    if (isOutermost && sign === '' && heading !== '')
+      lanes.push({ title: words.replace(/<br>/g, ' ').trim(), isArchive, items: [] });
     else if (/^\*\*\*\s*$/.test(line)) isArchive = true;
-    else if (item !== undefined && !/^[-*+] /.test(line)) item.push(line);
+    else if (item !== undefined && !isCard) item.push(line);
     // A bold word below the heading marks the lane of completed cards.
     else if (line.trim() !== '' && !/^\*\*[^*]+\*\*\s*$/.test(line)) {
       if (lanes.length === 0) lanes.push({ title: '', isArchive, items: [] });
-      lanes.at(-1)?.items.push([/^[-*+] /.test(line) ? line : `- ${line}`]);
+      lanes.at(-1)?.items.push([isCard ? line : `- ${line}`]);
     }
   }
   const columns = lanes.map(lane => ({

@@ -7,6 +7,7 @@ import type { TextOp } from '../../../crdt/text/messages.ts';
 import type { Text } from '../../../crdt/text/text.ts';
 import { clocksOf } from '../../../replica/log/concurrent-batches.ts';
 import type { Replica } from '../../../replica/replica.ts';
+import { marksOf, prefixOf } from '../../../workspace/text/line-marks.ts';
 import { fenceOf, withContext } from '../../editor/markup/layout.ts';
 import { readRoles } from '../../editor/markup/read.ts';
 import { textOf, unitsOf } from '../../editor/markup/roles.ts';
@@ -116,6 +117,13 @@ function regionsOf(text: Text, whole: string, edits: readonly Edit[]): Region[] 
   return regions;
 }
 
+/** A number may have changed a list's start, and a second mark may be left from another line. */
+function hasFragileMarks(line: string): boolean {
+  const { quotes, sign, heading, number, words } = marksOf(line);
+  const marks = [...quotes.split(' '), sign, heading, prefixOf(`${words} `)].filter(Boolean);
+  return number !== undefined || marks.length > 1;
+}
+
 /** Whether something shows that may be markup, such as a tick without its box. Most deletions leave nothing of the kind, and need no weave. */
 function looksDamaged(lines: string): boolean {
   const units = unitsOf(lines.replace(/^\|[ :|-]*$/gm, ''));
@@ -123,7 +131,8 @@ function looksDamaged(lines: string): boolean {
   const shown = units.filter((unit, at) => !roles.has(unit) && roles.get(units[at - 1])?.type !== 'escape');
   return (
     /[*_~`[\]\\#>]|--|(?:-|\d\.)\s|^x|x$/m.test(textOf(shown)) ||
-    /^ {4}|^[> ]*\d+\. |\]:|[-#>] [-#>\d]|\\\\/m.test(lines)
+    /^ {4}|\]:|\\\\/m.test(lines) ||
+    lines.split('\n').some(hasFragileMarks)
   );
 }
 

@@ -8,6 +8,7 @@ import {
   type MarkdownConfig,
   type MarkdownParser,
 } from '@lezer/markdown';
+import { isEmptyFirstItem } from '../line-marks.ts';
 import { addresses } from './addresses.ts';
 import { footnotes } from './footnotes.ts';
 import { findFrontMatter, frontMatter } from './front-matter.ts';
@@ -48,7 +49,7 @@ const bounded: MarkdownConfig = {
     {
       name: 'EmptyItem',
       endLeaf: (_context, { next, text, pos }) =>
-        (next === 45 || next === 49) && /^(?:-|1[.)] )\s*$/.test(text.slice(pos)),
+        (next === 45 || next === 49) && isEmptyFirstItem(text.slice(pos)),
     },
     { name: 'TooLong', endLeaf: (_context, _line, leaf) => leaf.content.length > leafUnitsMax },
   ],

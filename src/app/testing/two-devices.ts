@@ -47,10 +47,10 @@ export function twoDevices(): { ana: SpaceSession; bo: SpaceSession; meet: () =>
     pass(2000);
     // A new one each time, as after a reload.
     const upkeeps = [ana.upkeep(), bo.upkeep()];
-    // Both repair at once. The search waits for what tidying has written to be in a batch.
+    // Both repair at once. The search waits for what tidying has written to be in a batch, and then for a pause.
     line.disconnect();
     for (const upkeep of upkeeps) upkeep.tick(0);
-    for (const nowMs of [60_000, 70_000, 80_000]) {
+    for (const nowMs of [60_000, 70_000, 80_000, 90_000]) {
       for (const upkeep of upkeeps) upkeep.tick(nowMs);
       pass(100);
     }

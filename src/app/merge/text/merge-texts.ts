@@ -50,6 +50,12 @@ function partsOf(chars: readonly Char[], starts: ReadonlySet<number>): { chars: 
 /** Without all deleted characters, nobody knows what was markup. Values that were replaced whole still compete. */
 const isIncomplete = (chars: readonly Char[]): boolean => chars.some(({ text }) => text === unreadable);
 
+/** Two people's digits meet at this position. */
+const joinsNumbers = (text: EditedText['text'], at: number): boolean =>
+  at > 0 &&
+  /^\p{N}{2}/u.test(text.slice(at - 1, at + 1)) &&
+  text.relativePosition(at, -1).id?.replicaId !== text.relativePosition(at, 1).id?.replicaId;
+
 function examine(
   { chars, recent }: Weave,
   repair: Repair,
@@ -74,7 +80,9 @@ function examine(
     ),
   );
   // The insertion of a typo may be older than the recent edits.
-  const typos = new Set(chars.filter(isTypo).map(({ id }) => id));
+  const typos = new Set(
+    chars.filter(char => isTypo(char) && !joinsNumbers(page.text, char.at)).map(({ id }) => id),
+  );
   const found = partsOf(inline, inlineStarts).flatMap(part =>
     replacementsIn(part.chars, marks, typos, part.isCell, repair),
   );

@@ -90,7 +90,8 @@ function isGarbled(letters: readonly Char[], base: Version, sides: readonly Side
 
 /**
  * The version that stays needs the fewest deleted letters back, and among equals stands first. Devices that know
- * different rivals then never delete them all. A deletion stays only if undoing it would bring back several words.
+ * different rivals then never delete them all. A deletion stays only if undoing it would bring back several words,
+ * or run into someone's prose.
  */
 function replacementOf(
   token: readonly Char[],
@@ -99,18 +100,24 @@ function replacementOf(
   sides: readonly Side[],
 ): Replacement[] {
   const prose = shownOf(token).filter(char => isBlank(char) && !letters.includes(char));
+  const proseEnds = new Set(
+    wordsIn(shownOf(token))
+      .flat()
+      .flatMap(char => (letters.includes(char) ? [] : char.at + 1)),
+  );
   const ranked = sides
     .map(({ replicaId, version }) => {
       const kept = viewOf(letters, version);
       const missing = kept.filter(({ isShown }) => !isShown);
       const isInterrupted = prose.some(({ at }) => (kept[0]?.at ?? at) < at && at < (kept.at(-1)?.at ?? at));
+      const wouldJoin = kept[0]?.isShown === false && proseEnds.has(kept[0].at);
       const own = kept.find(char => !isIn(base, char) && !isBlank(char));
       return {
         replicaId: own?.insertedBy?.replicaId ?? replicaId,
         text: textOf(kept).trim(),
         styled: viewOf(token, version),
         kept,
-        rank: isInterrupted || missing.some(isBlank) ? 2 : Number(kept.every(isBlank)),
+        rank: isInterrupted || wouldJoin || missing.some(isBlank) ? 2 : Number(kept.every(isBlank)),
         missing: missing.length,
         at: own ? letters.indexOf(own) : letters.length,
       };
@@ -228,6 +235,11 @@ export function replacementsIn(
       );
     // Prose stays. Of its letters, only those that correct an old word can compete.
     const corrections = new Set(corrected.filter(one => isShortValue(textOf(one))).flat());
+    // The hyphen between two such words goes with them.
+    for (const view of views)
+      for (const [n, char] of view.entries())
+        if (!isBlank(char) && [view[n - 1], view[n + 1]].every(next => next && corrections.has(next)))
+          corrections.add(char);
     const value = letters.filter(char => !isNew(char) || corrections.has(char));
     const isCorrected = views.some(
       view => view.some(char => corrections.has(char)) && old.some(char => !view.includes(char)),

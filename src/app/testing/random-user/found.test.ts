@@ -39,6 +39,15 @@ type Story = readonly [name: string, text: string, turns: readonly Turn[], resul
 
 const stories: readonly Story[] = [
   [
+    'a hyphen goes with the correction that it is in',
+    '## ab\n\n- [ ] cd ef',
+    [
+      [0, 'a‸b', '231x-y'],
+      [1, 'a‸b\n\n- [ ] ‸cd', '268'],
+    ],
+    /^## a(?:268|231x-yb?)\s*cd ef$/,
+  ],
+  [
     'two people on one empty line get two lines',
     'A\n\n',
     [

@@ -156,6 +156,11 @@ export class Replica extends ReplicaView {
       : this.#parts.output.take();
   }
 
+  /** As `Documents.automatically`. */
+  automatically<Result>(edits: () => Result): Result {
+    return this.#parts.delivery.documents.automatically(edits);
+  }
+
   /** Writes a lock or a link into our log (`sync/locks/records.ts`). */
   record(body: RecordBody): readonly Effect[] {
     if (this.isReader) return [];

@@ -25,6 +25,7 @@ import { piecesOf, TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { TextUndo, type TextReverted } from '../../crdt/undo/text-undo.ts';
 import { documentSection, textSection, type Batch, type Operations, type Section } from '../../sync/batch.ts';
 import type { Reading } from '../../sync/pasts.ts';
+import { markerFor } from './automatic-edits.ts';
 import type { DocumentEngine } from './document-engine.ts';
 import type { Carried } from '../../sync/locks/carried.ts';
 
@@ -49,10 +50,11 @@ export class TransactionTooLarge extends Error {
 /** Documents saved at once: some ten milliseconds' worth. */
 const savedAtOnce = 256;
 
-type Pending =
+type Pending = { readonly isAutomatic: boolean } & (
   | { readonly type: 'text'; readonly documentId: DocumentId; readonly ops: TextOp[] }
   /** One encoded transaction on a document. Everyone applies it whole, so it travels whole. */
-  | { readonly type: 'document'; readonly section: Section };
+  | { readonly type: 'document'; readonly section: Section }
+);
 
 /** Someone else's edit, already applied. */
 export type Changed =
@@ -96,6 +98,7 @@ export class Documents {
   /** Local operations that no batch holds yet, in the order of their counters. */
   #pending: Pending[] = [];
   #pendingFrom = 0;
+  #isAutomatic = false;
   /** What has not changed since it was last saved. */
   readonly #saved = {
     texts: new Map<DocumentId, Uint8Array>(),
@@ -254,9 +257,20 @@ export class Documents {
     return transaction;
   }
 
+  /** The log marks all that `edits` writes as no person's doing. */
+  automatically<Result>(edits: () => Result): Result {
+    const wasAutomatic = this.#isAutomatic;
+    this.#isAutomatic = true;
+    try {
+      return edits();
+    } finally {
+      this.#isAutomatic = wasAutomatic;
+    }
+  }
+
   /** Inserts text that no person typed, before a character, so no undo takes it back. */
   insertBefore(documentId: DocumentId, id: OpId, insert: string): void {
-    this.#note(documentId, this.text(documentId).localInsertBefore(id, insert));
+    this.automatically(() => this.#note(documentId, this.text(documentId).localInsertBefore(id, insert)));
   }
 
   /**
@@ -314,15 +328,17 @@ export class Documents {
 
   /** `section` is applied already, and uses no counters of the log. */
   addPending(section: Section): void {
-    this.#pending.push({ type: 'document', section });
+    this.#pending.push({ type: 'document', section, isAutomatic: this.#isAutomatic });
   }
 
   #note(documentId: DocumentId, ops: readonly TextOp[]): void {
     this.#saved.texts.delete(documentId);
     if (ops.length === 0) return;
     const last = this.#pending.at(-1);
-    if (last?.type === 'text' && last.documentId === documentId) for (const op of ops) last.ops.push(op);
-    else this.#pending.push({ type: 'text', documentId, ops: [...ops] });
+    const isAutomatic = this.#isAutomatic;
+    if (last?.type === 'text' && last.documentId === documentId && last.isAutomatic === isAutomatic)
+      for (const op of ops) last.ops.push(op);
+    else this.#pending.push({ type: 'text', documentId, ops: [...ops], isAutomatic });
   }
 
   /** The bodies of the batches that all pending work would fill. It stays pending. */
@@ -341,10 +357,11 @@ export class Documents {
     const firstCounter = this.#pendingFrom;
     let room = batchOpsBytesMax;
     let next = this.#pending[0];
-    while (next !== undefined && room > 0 && sections.length < batchSectionsMax) {
+    while (next !== undefined && room > 0 && sections.length + Number(next.isAutomatic) < batchSectionsMax) {
       if (next.type === 'document') {
         const { operations } = next.section;
         if (sections.length > 0 && operations.length > room) break;
+        if (next.isAutomatic) sections.push(markerFor(next.section.documentId, this.#replicaId));
         sections.push(next.section);
         room -= operations.length;
         this.#pending.shift();
@@ -364,6 +381,7 @@ export class Documents {
       if (taken.length === 0) break;
       const counters = countersOf(taken);
       const operations = encodeTextOps(mergeOps(taken), this.#replicaId, this.#pendingFrom);
+      if (next.isAutomatic) sections.push(markerFor(next.documentId, this.#replicaId));
       sections.push({ documentId: next.documentId, kind: textSection, counters, operations });
       this.#pendingFrom += counters;
       if (at < next.ops.length) {

@@ -51,6 +51,7 @@ const APP_ORDER = [
   'page',
   'clipboard',
   'history',
+  'changes',
   'files',
   'settings',
   'intake',
@@ -403,6 +404,15 @@ module.exports = {
         npm('@lezer'),
       ],
       'Pages, boards, polls and sheets without screens: the app and programs share them, also in Node.',
+      { pathNot: [TEST, '^src/workspace/changes/'] },
+    ),
+    mayImport(
+      'workspace/changes',
+      [
+        src('base', 'bookings', 'clocks', 'crdt', 'replica', 'space', 'sync', 'workspace/model'),
+        '^src/ui/values\\.ts$',
+      ],
+      'Listing and undoing a person’s changes reads the batches of the log.',
     ),
     mayImport(
       'guests',
@@ -469,7 +479,7 @@ module.exports = {
           'storage/indexeddb',
           'space/(runtime|services|tab|web|locks|recovery|backup|reading|codemirror|files|tables|pages)',
         ),
-        src('ui', 'bookings', 'guests', 'push', 'workspace/(model|export|text)'),
+        src('ui', 'bookings', 'guests', 'push', 'workspace/(changes|model|export|text)'),
         '^package\\.json$',
         '^src/space/(documents|link|new-secret|until|history/guest/verifier-port)\\.ts$',
         // main.ts hands these to the replica or reads them from it; they are ports and forms, never protocols.

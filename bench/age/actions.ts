@@ -8,6 +8,7 @@ export const everydayActions = [
   'pointer',
   'reconnecting',
   'History',
+  'a person’s last day',
   'a new link',
   'reopening after a fork',
 ] as const;
@@ -65,6 +66,18 @@ export async function measureActions(
     await page.getByRole('slider').waitFor();
   });
   await page.getByRole('tab').first().dispatchEvent('click');
+  // Generated writers have no name, so the page's author gets one here.
+  await page.evaluate(`{
+    const { replica, page } = ${session};
+    const { id } = page.crdt().relativePosition(page.crdt().length, -1);
+    ${session}.named().names.set(replica.deviceOf(id.replicaId), { name: 'Typist', wallMs: 0 });
+  }`);
+  await page.getByRole('button', { name: 'Typist: more' }).click();
+  await measure('a person’s last day', async () => {
+    await page.getByRole('menuitem', { name: 'Show their changes…' }).click();
+    await page.getByRole('dialog').getByRole('listitem').first().waitFor();
+  });
+  await page.keyboard.press('Escape');
   await measure('a backup', () => page.evaluate(`${session}.storage.wholeSpace().then(() => undefined)`));
   await measure('a new link', async () => {
     await page.evaluate(

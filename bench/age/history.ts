@@ -35,6 +35,9 @@ import type { Trace } from '../text/traces.ts';
 const crypto: Crypto = { ...nobleCrypto, sha256: bytes => createHash('sha256').update(bytes).digest() };
 /** The second and third writer begin another document after this many keys. */
 const keysPerDocument = 4000;
+/** Each writer's last day has this many keys, however long the history is. */
+const lastDayKeys = 4000;
+const dayMs = 24 * 60 * 60 * 1000;
 
 /** The first `count` keys of a trace. After its end, the text is deleted and typed again. */
 export function keysOf(trace: Trace, count = trace.patches): TextChange[] {
@@ -136,6 +139,7 @@ export function generate(
       other = typists.map((_, at) => namedDocumentIdOf(crypto, keys.spaceId, `${at} ${n}`));
     const seen = typists.map(({ last }) => (last as Batch).id);
     wallMs += 60 + random.below(256);
+    if (n === changes.length - lastDayKeys) wallMs += 2 * dayMs;
     for (const [at, typist] of typists.entries()) {
       if ('edit' in change)
         typist.documents.transact(namedDocumentIdOf(crypto, keys.spaceId, change.name), change.edit);

@@ -28,6 +28,7 @@ export const FEATURES = [
   ['reviewing a merge', 'app/merge', 'src/app/merge/ws-merged.test.ts'],
   ['comments', 'app/comments', 'src/app/comments/ws-comments.test.ts'],
   ['history', 'app/history', 'src/app/workspace/ws-panel.test.ts behaviour > what one person wrote'],
+  ['undoing a person’s changes', 'app/changes', 'src/app/changes/undo-text.test.ts'],
   ['pictures', 'app/images', 'src/app/images/shrink.test.ts'],
   ['the clipboard', 'app/clipboard', 'src/app/clipboard/clipboard.test.ts'],
   ['attached files', 'app/attachments', 'e2e/attachments.spec.ts › files are dropped and pasted'],

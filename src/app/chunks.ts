@@ -61,6 +61,8 @@ export const load = {
   author: () => Promise.all([import('./history/ws-author.ts'), loadTimeline()]),
   /** When the browser has cut the page off from its disk, and on the page after that. */
   carriedChanges: () => import('./runtime/carried-changes.ts'),
+  /** One person's changes, and undoing them. */
+  changes: () => import('./changes/ws-changes.ts'),
   comments: () => import('./comments/ws-comments.ts'),
   /** For a note that has competing versions. */
   conflictMarks: () => import('./merge/conflict-marks.ts'),

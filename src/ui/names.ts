@@ -6,9 +6,12 @@ export function nameOf(name: string): string {
   return trimmed === '' ? 'Someone' : trimmed.replace(/^Guest(?= \d{3}$)/, 'Member');
 }
 
+/** Up to 1.1, members were numbered as guests. */
+export const isNumberedName = (name: string): boolean => /^(?:Member|Guest) \d{3}$/.test(name);
+
 /** The first letter of two words and `more` of the second, or the first letters of one word. */
 function lettersOf(name: string, more: number): string {
-  const [first = [], second] = nameOf(name.replace(/\p{Cf}| \(guest\)$/gu, ''))
+  const [first = [], second] = nameOf(name.replace(/\p{Cf}| \(.*\)$/gu, ''))
     .split(/\s+/u)
     .map(word => Array.from(word));
   const [head = ''] = first;

@@ -4,7 +4,7 @@
  * in the page's own document of named values, so it travels like anything else.
  *
  * A thread is a map under a random id. Its comments are a list, and each element's signed id says
- * who wrote it. The name and colour beside it are only for people who have never met its author.
+ * who wrote it. The name and colour beside it are for older versions.
  * Resolving is a mark that can be removed again.
  */
 import { isId, type ReplicaId } from '../../base/ids.ts';

@@ -9,6 +9,8 @@ import type { Document } from '../../crdt/document/document.ts';
 import { keepFocus } from '../../ui/keep-focus.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
 import { ValuesController } from '../documents/values-controller.ts';
+import { namingWords } from '../session/naming-words.ts';
+import { isErasedLog } from '../session/naming.ts';
 import {
   beginThread,
   commentLengthMax,
@@ -199,9 +201,9 @@ export class WsComments extends LitElement {
 
   #comment(thread: CommentThread, comment: Comment, nowMs: number): TemplateResult {
     const known = this.session?.writerOf(comment.author);
-    const isKnown = known !== undefined && (known.self || known.profile.name !== 'Someone');
-    const { name, colour } = isKnown ? known.profile : comment.profile;
-    const who = known?.self === true ? words.you : nameOf(name);
+    const { name, colour } = known?.profile ?? comment.profile;
+    const signer = known?.self === true ? words.you : nameOf(name);
+    const who = isErasedLog(this.session?.replica, comment.author) ? namingWords.unverified(signer) : signer;
     return html`<li class="comment">
       <ws-avatar name=${name} colour=${colour}></ws-avatar>
       <p class="who"><b>${who}</b> <span class="when">${whenOf(comment.wallMs, nowMs)}</span></p>

@@ -11,7 +11,7 @@ import { screenForEach } from '../testing/screen.ts';
 
 const root = screenForEach();
 const menu = 'ab'.repeat(16) as DocumentId;
-const remover = { name: 'Ana', wallMs: Date.now() };
+const remover = { name: 'A name that proves nothing', wallMs: Date.now() };
 const editor = page.getByRole('textbox', { name: 'Page' });
 let session: PlainSession;
 
@@ -51,7 +51,7 @@ describe.each(['light', 'dark'])('%s', scheme => {
     remove();
     open();
     await expect.element(page.getByRole('heading', { name: '“Menu” was deleted' })).toBeVisible();
-    await expect.element(page.getByText('Ana deleted it today.')).toBeVisible();
+    await expect.element(page.getByText('Yoko deleted it today.')).toBeVisible();
     expect(editor.query()).toBeNull();
     expect(await faultsInTheme(scheme)).toEqual([]);
     await page.getByRole('button', { name: 'Restore', exact: true }).click();
@@ -67,7 +67,7 @@ test(
     open();
     await expect.element(editor).toHaveTextContent('Menu');
     remove();
-    const line = page.getByRole('status').filter({ hasText: 'Ana deleted it today' });
+    const line = page.getByRole('status').filter({ hasText: 'Yoko deleted it today' });
     await expect.element(line).toBeVisible();
     await expect.element(editor).toHaveTextContent('Menu');
     await line.getByRole('button', { name: 'Restore' }).click();

@@ -1,17 +1,11 @@
 /** What is shown if a document was removed while someone was reading it. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DocumentsView } from './documents-controller.ts';
-import type { Remover } from '../../workspace/model/catalogue.ts';
-import { dayOf } from '../../ui/when.ts';
-import { nameOf } from '../../ui/names.ts';
 
 /** Whether there is something to read and to write on. */
 export function isReadable({ absence }: DocumentsView): boolean {
   return absence === undefined || (absence.type === 'removed' && absence.isRead);
 }
-
-export const deleted = (remover: Remover | undefined): string =>
-  remover === undefined ? 'It was deleted' : `${nameOf(remover.name)} deleted it ${dayOf(remover.wallMs)}`;
 
 /** People who were reading it can continue, and are told that nobody else will find it. */
 export function removedLine(
@@ -20,6 +14,6 @@ export function removedLine(
 ): TemplateResult | typeof nothing {
   if (absence?.type !== 'removed' || !absence.isRead || atHome || atSettings) return nothing;
   return html`<p class="following" role="status">
-    ${deleted(absence.remover)} <button type="button" ?hidden=${!restore} @click=${restore}>Restore</button>
+    ${absence.deletion} <button type="button" ?hidden=${!restore} @click=${restore}>Restore</button>
   </p>`;
 }

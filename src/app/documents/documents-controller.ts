@@ -12,10 +12,11 @@ import {
   restoreDocument,
   type Catalogue,
   type CatalogueEntry,
-  type Remover,
   type DocumentKind,
 } from '../../workspace/model/catalogue.ts';
+import { mayManage } from '../session/naming.ts';
 import { isReadable } from './absence.ts';
+import { deletionOf } from './deletion.ts';
 import { kinds, untitledOf } from './by-kind.ts';
 import { LiveCatalogue } from '../../workspace/model/live-catalogue.ts';
 import type { Template } from './templates.ts';
@@ -65,7 +66,7 @@ export type Absence =
   /**
    * `isRead`: the document was shown here when it was removed. People who are reading it can go on.
    */
-  | { readonly type: 'removed'; readonly isRead: boolean; readonly remover: Remover | undefined };
+  | { readonly type: 'removed'; readonly isRead: boolean; readonly deletion: string };
 
 export interface DocumentsView {
   readonly name: string;
@@ -73,6 +74,8 @@ export interface DocumentsView {
   readonly removed: readonly ListedDocument[];
   /** Home is shown, not a document. */
   readonly atHome: boolean;
+  /** This person empties the trash, and sees what has left it. */
+  readonly mayManage: boolean;
   /** Neither Home nor a document is shown, but the settings. */
   readonly atSettings: boolean;
   /** What is shown now, or what the address asks for. */
@@ -265,6 +268,7 @@ export class DocumentsController {
       name,
       documents: shown,
       removed: gone,
+      mayManage: mayManage(session),
       current: known ?? {
         documentId: wanted,
         kind: 'unknown',
@@ -272,15 +276,15 @@ export class DocumentsController {
         shown: frameWords.notHere,
         href: documentHref(session.spaceId, wanted),
       },
-      absence: shown.some(isWanted) ? undefined : this.#absenceOf(removed, wanted),
+      absence: shown.some(isWanted) ? undefined : this.#absenceOf(session, removed, wanted),
       atHome: this.#atHome,
       atSettings: this.#atSettings,
     };
   }
-  #absenceOf(removed: Catalogue['removed'], documentId: DocumentId): Absence {
+  #absenceOf(session: SpaceSession, removed: Catalogue['removed'], documentId: DocumentId): Absence {
     const entry = removed.find(one => one.documentId === documentId);
     if (entry === undefined) return { type: 'unknown' };
-    return { type: 'removed', isRead: documentId === this.#readId, remover: entry.remover };
+    return { type: 'removed', isRead: documentId === this.#readId, deletion: deletionOf(session, entry) };
   }
 
   /** Returns `before` if the list looks the same. */

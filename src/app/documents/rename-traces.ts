@@ -5,7 +5,7 @@ import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import { listOf } from '../../ui/quantities.ts';
 import { cleanTitle } from '../../ui/values.ts';
-import { personIn, type Directory } from '../../workspace/model/people.ts';
+import type { Directory } from '../../workspace/model/people.ts';
 import { words } from './editing-words.ts';
 import { subjectOf, type Party } from '../../workspace/model/agreed.ts';
 
@@ -34,8 +34,8 @@ export function tracesOf(
     );
   }
   if (names.size === 0) return [];
-  const renamed = document.map('renamed').get(subjectOf(node));
+  const { value: renamed, write } = document.map('renamed').register(subjectOf(node));
   const [to, by] = Array.isArray(renamed) ? (renamed as readonly Value[]) : [];
-  const renamer = to === title ? personIn(by, directory).name : '';
+  const renamer = to === title ? directory.authorOf(write, by) : '';
   return [...names].map(([former, those]) => words.trace(listOf([...those]), verb, former, renamer));
 }

@@ -4,9 +4,11 @@ import type { OpId } from '../../crdt/context.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
+import { hasPersonalEdit } from '../../replica/documents/automatic-edits.ts';
+import { isErasedLog } from '../session/naming.ts';
 import type * as Engine from './timeline.ts';
 import type { Copies } from '../../replica/peers/devices.ts';
-import type { TextTimeline } from '../../replica/documents/text-timeline.ts';
+import type { Moment, TextTimeline } from '../../replica/documents/text-timeline.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
 import type { PageHistory, PageVersion, PastMoment } from '../session/document-session.ts';
 import type { TableOrder } from '../../space/tables/order.ts';
@@ -92,8 +94,8 @@ export class LocalHistory implements PageHistory {
     if (!this.isRead || this.#read === undefined) return [];
     const { timeline, moments } = this.#read;
     const authorOf = this.#authorOf;
-    for (const { replicaId, wallMs } of timeline.moments().slice(moments.length))
-      moments.push(new NamedMoment(replicaId, wallMs, authorOf));
+    for (const moment of timeline.moments().slice(moments.length))
+      moments.push(new NamedMoment(moment, authorOf));
     return moments;
   }
   textAt(count: number): string {
@@ -104,12 +106,17 @@ export class LocalHistory implements PageHistory {
   }
   async authorAt(index: number): Promise<PastMoment | undefined> {
     const reader = await this.#openReader();
-    const batch = await reader.authorAt(reader.replica.text(this.#documentId), index);
+    const text = reader.replica.text(this.#documentId);
+    const log = index < text.length ? text.relativePosition(index, 1).id?.replicaId : undefined;
+    if (log !== undefined && isErasedLog(reader.replica, log))
+      return { replicaId: log, wallMs: 0, origin: 'erased', ...this.#authorOf(log) };
+    const batch = await reader.authorAt(text, index);
     if (batch === undefined) return undefined;
     const { id, replicaId, stamp } = batch;
     return {
       replicaId,
       wallMs: stamp.wallMs,
+      origin: hasPersonalEdit(batch, this.#documentId) ? undefined : 'automatic',
       copies: reader.replica.copiesOf(id),
       ...this.#authorOf(replicaId),
     };
@@ -155,9 +162,11 @@ export class LocalHistory implements PageHistory {
 class NamedMoment implements PastMoment {
   readonly replicaId: ReplicaId;
   readonly wallMs: number;
+  readonly origin: PastMoment['origin'];
   readonly #authorOf: AuthorOf;
 
-  constructor(replicaId: ReplicaId, wallMs: number, authorOf: AuthorOf) {
+  constructor({ replicaId, wallMs, carried, isAutomatic }: Moment, authorOf: AuthorOf) {
+    this.origin = carried ? 'erased' : isAutomatic && 'automatic';
     this.replicaId = replicaId;
     this.wallMs = wallMs;
     this.#authorOf = authorOf;

@@ -17,7 +17,10 @@ export function stretchesOf(moments: readonly PastMoment[]): readonly Stretch[] 
   const stretches: Stretch[] = [];
   let before: PastMoment | undefined;
   for (const [at, last] of moments.entries()) {
-    const goesOn = before?.replicaId === last.replicaId && Math.abs(last.wallMs - before.wallMs) < pauseMs;
+    const goesOn =
+      before?.replicaId === last.replicaId &&
+      before.origin === last.origin &&
+      Math.abs(last.wallMs - before.wallMs) < pauseMs;
     const open = stretches.at(-1);
     if (goesOn && open !== undefined) stretches[stretches.length - 1] = { from: open.from, to: at + 1, last };
     else stretches.push({ from: at, to: at + 1, last });

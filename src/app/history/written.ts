@@ -4,6 +4,7 @@
  * of the log before it was counted, the changes stay unknown.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import { hasPersonalEdit } from '../../replica/documents/automatic-edits.ts';
 import { textsIn } from '../../replica/log/divergence.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { SyncStatus } from '../../replica/status.ts';
@@ -16,9 +17,12 @@ export const pauseMs = 60_000;
 interface Moment {
   readonly replicaId: ReplicaId;
   readonly wallMs: number;
+  readonly isPersonal?: boolean;
 }
-const beginsChange = (before: Moment | undefined, { replicaId, wallMs }: Moment): boolean =>
-  before?.replicaId !== replicaId || Math.abs(wallMs - before.wallMs) >= pauseMs;
+const beginsChange = (before: Moment | undefined, { replicaId, wallMs, isPersonal }: Moment): boolean =>
+  before?.replicaId !== replicaId ||
+  before.isPersonal !== isPersonal ||
+  Math.abs(wallMs - before.wallMs) >= pauseMs;
 
 /** How many changes these batches are, as History counts: a typed word is one, not one for each letter. */
 export const changesIn = (batches: readonly Moment[]): number =>
@@ -93,7 +97,7 @@ export class WrittenCount {
       const { body, replicaId, stamp } = batch;
       if (!textsIn(body).includes(this.#documentId)) continue;
       const last = this.#last;
-      this.#last = { replicaId, wallMs: stamp.wallMs };
+      this.#last = { replicaId, wallMs: stamp.wallMs, isPersonal: hasPersonalEdit(batch, this.#documentId) };
       if (beginsChange(last, this.#last)) this.#changes++;
     }
   }

@@ -9,8 +9,8 @@ import { hueClass } from '../../ui/hues.ts';
 import type { PastMoment } from '../session/document-session.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { onDevices } from '../../ui/pill-words.ts';
-import { nameOf } from '../../ui/names.ts';
 import { whenOf } from '../../ui/when.ts';
+import { words } from './words.ts';
 import { styles } from './ws-author.styles.ts';
 
 @customElement('ws-author')
@@ -30,7 +30,9 @@ export class WsAuthor extends LitElement {
   override render(): TemplateResult | typeof nothing {
     const { moment } = this;
     if (moment === undefined) return nothing;
-    const who = nameOf(moment.profile.name);
+    if (moment.origin === 'erased')
+      return html`<p role="tooltip" aria-label=${words.unknownAuthor}>${words.unknownAuthor}</p>`;
+    const who = words.authorOf(moment);
     const when = whenOf(moment.wallMs, Date.now());
     const where = moment.copies === undefined ? '' : `, ${onDevices(moment.copies)}`;
     return html`<p role="tooltip" aria-label=${`${who}, ${when}${where}`}>

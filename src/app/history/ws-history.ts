@@ -18,9 +18,9 @@ import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { panelStyles } from '../../ui/panel.styles.ts';
 import { onDevices } from '../../ui/pill-words.ts';
-import { nameOf } from '../../ui/names.ts';
 import { countOf } from '../../ui/quantities.ts';
 import { whenOf } from '../../ui/when.ts';
+import { words } from './words.ts';
 import { styles } from './ws-history.styles.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { draftField, submitDraft } from '../../ui/field.ts';
@@ -226,7 +226,7 @@ export class WsHistory extends LitElement {
     const { last, from, to } = stretch;
     const { added, removed } = this.#countsOf(stretch);
     const past = this.#count;
-    const name = last.self ? 'You' : nameOf(last.profile.name);
+    const name = words.authorOf(last);
     return html`<li>
       <button
         type="button"
@@ -234,7 +234,10 @@ export class WsHistory extends LitElement {
         aria-current=${past > from && past <= to ? 'true' : 'false'}
         @click=${() => this.#ask(to)}
       >
-        <ws-avatar name=${last.profile.name} colour=${last.profile.colour}></ws-avatar>
+        <ws-avatar
+          name=${last.origin ? '·' : last.profile.name}
+          colour=${last.origin ? 1 : last.profile.colour}
+        ></ws-avatar>
         <span class="name">${name}</span>
         <span class="counts">
           ${added > 0 ? html`<span class="added" title=${`${countOf(added, 'character')} written`}><span class="sr-only">${countOf(added, 'character')} written, </span><span aria-hidden="true">+${added}</span></span>` : nothing}
@@ -257,7 +260,7 @@ export class WsHistory extends LitElement {
     const nowMs = Date.now();
     const past = this.#count;
     const at = moments[past - 1];
-    const who = at === undefined ? '' : at.self ? 'You' : nameOf(at.profile.name);
+    const who = at === undefined ? '' : words.authorOf(at);
     const { copies } = this;
     const stretches = stretchesOf(moments);
     const newest = stretches.slice(-this.shown).reverse();

@@ -16,6 +16,7 @@ import { tell } from '../../ui/tell.ts';
 import { nameOf } from '../../ui/names.ts';
 import type { Past } from './named-versions.ts';
 import { whenOf } from '../../ui/when.ts';
+import { words } from './words.ts';
 import { styles } from './ws-past.styles.ts';
 
 @customElement('ws-past')
@@ -96,7 +97,9 @@ export class WsPast extends LitElement {
           ${
             typeof this.past === 'object'
               ? html`Version “<b>${this.past.name}</b>”`
-              : html`Version from <b>${whenOf(last.wallMs, Date.now())}</b>, by ${who}`
+              : html`Version from
+                  <b>${whenOf(last.wallMs, Date.now())}</b
+                  >${last.origin ? ` · ${words.authorOf(last)}` : `, by ${who}`}`
           }
           ${this.refused ? html`<span role="alert">This disk is still writing; try again in a moment.</span>` : nothing}
         </p>

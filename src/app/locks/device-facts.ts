@@ -3,8 +3,7 @@ import { catalogueIdOf, type DeviceId } from '../../base/ids.ts';
 import type { Candidate } from '../../space/locks/locks.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
-import { titleOf } from '../../workspace/model/titles.ts';
-import { untitledOf } from '../documents/by-kind.ts';
+import { shownTitleOf } from '../documents/deleted-documents.ts';
 import { isDrawnName } from '../people/first-profile.ts';
 import { isAlwaysOn } from '../session/devices.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -13,8 +12,6 @@ import type { Listed } from './staying.ts';
 import { words as all } from './words.ts';
 
 const words = all.newLock;
-/** How far into a page to look for its first line. */
-const titleUnits = 400;
 
 export function listedOf(session: SpaceSession, candidate: Candidate, isLate: boolean): Listed {
   const { deviceId } = candidate;
@@ -54,6 +51,5 @@ function documentName(session: SpaceSession, { documentId }: NonNullable<Candida
   const { documents, removed } = readCatalogue(session.catalogue.document, session.firstPage);
   const entry = [...documents, ...removed].find(one => one.documentId === documentId);
   if (entry === undefined) return words.aDocument;
-  const firstLine = (): string => titleOf(session.pageOf(documentId).start(titleUnits).split('\n'));
-  return `“${entry.title || (entry.kind === 'page' ? firstLine() : untitledOf(entry.kind))}”`;
+  return `“${shownTitleOf(session, entry)}”`;
 }

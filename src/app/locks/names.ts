@@ -1,19 +1,25 @@
 /** What the devices of a lock are called. A lock lists keys; names come from the log and from meetings. */
 import type { DeviceId } from '../../base/ids.ts';
 import { kindIn } from '../../space/locks/device-kind.ts';
-import { deviceLabel, nameOfDevice } from '../people/device-name.ts';
+import type { LockSigner } from '../../space/locks/locks.ts';
+import { deviceLabel } from '../people/device-name.ts';
+import { Naming } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { words } from './words.ts';
 import { nameOf } from '../../ui/names.ts';
 
 /** Undefined: neither has a name for it. */
 export function knownName(session: SpaceSession, deviceId: DeviceId | undefined): string | undefined {
-  const name = deviceId && nameOfDevice(session, deviceId)?.trim();
+  const name = deviceId && new Naming(session).chosenName(deviceId)?.trim();
   if (name !== undefined && name !== '') return nameOf(name);
   const { lock, offer } = session.lockState() ?? {};
   const signed = [lock, offer].find(one => one?.deviceId === deviceId)?.name.trim();
   return signed === '' ? undefined : signed;
 }
+
+/** The signer of a lock that an admin may not have made. The name in it proves nothing. */
+export const signerOf = (session: SpaceSession, { deviceId, name }: LockSigner): string =>
+  new Naming(session).label(deviceId, nameOf(name), 'takeover');
 
 /** For a sentence: the names, then "you", then how many have none. */
 export function namesOf(session: SpaceSession, devices: readonly DeviceId[]): readonly string[] {

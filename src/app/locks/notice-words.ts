@@ -69,6 +69,16 @@ export const notices = {
     `To join them, ask ${name} for a new link.`,
     'You keep what you wrote here.',
   ],
+  takeoverAsked: (name: string, wallMs: number) => [
+    `${name} asked the others to replace you as admin ${onDay(wallMs)}.`,
+    'To keep everyone together, remove them, and send a new link to anyone who agreed.',
+    `You’re still the admin, and nobody is known to have agreed. If you want the change, ask ${name} for a new link.`,
+  ],
+  takeoverAccepted: (name: string, wallMs: number, other: string) => [
+    `${name} took over a copy of this space ${onDay(wallMs)}, and ${other} agreed.`,
+    'To reunite everyone, remove who took over, and send a new link to all who agreed.',
+    `You’re still the admin for everyone else. If you want the change, ask ${name} for a new link.`,
+  ],
   adminOffer: (name: string) => [
     `${name} wants to change who has access.`,
     `Check with ${name} first: until you answer, what you write isn’t sent.`,
@@ -127,6 +137,16 @@ export const words = {
   label: 'Access to this space',
   paused:
     'Until you join them, this device confirms no bookings. As a separate space it does, and a place can be booked both here and there.',
+  pausedAdmin: 'Until you decide, this device confirms no bookings.',
+  removeAsker: (name: string): string => `Remove ${name}…`,
+  takeover: {
+    lastActive: (admin: string, when: string): string =>
+      `This isn’t the device of the admin, ${admin}, who was last active ${when}. Check with them first, since they may have lost it.`,
+    unknown: (admin: string): string =>
+      `This isn’t the device of the admin, ${admin}. Check with them first, since they may have lost it.`,
+    fromYou: 'You’re an admin, and this doesn’t come from an admin’s device.',
+    byFounder: 'This comes from the device that started the space. Check that its owner still has it.',
+  },
   separately: 'Keep a separate space',
   leftMayConfirm:
     'They need a new link to come back. Bookings that they confirm meanwhile don’t count here, and show as conflicts then.',

@@ -1,9 +1,12 @@
 /** Puts an offer to change access as a question whose two buttons say what they do. */
+import type { DeviceId } from '../../base/ids.ts';
 import type { Offer } from '../../space/locks/locks.ts';
 import { nameOf } from '../../ui/names.ts';
+import { whenOf } from '../../ui/when.ts';
+import { adminsOf } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { NoticeText } from '../status/notice-text.ts';
-import { knownName, namesOf, namesOfRemoved } from './names.ts';
+import { knownName, namesOf, namesOfRemoved, signerOf } from './names.ts';
 import { notices, words } from './notice-words.ts';
 import { words as all } from './words.ts';
 import { deviceLabel } from '../people/device-name.ts';
@@ -12,11 +15,45 @@ interface OfferQuestion {
   readonly text: NoticeText;
   readonly no: string;
   readonly yes: string;
+  /** Declining is the main button. */
+  readonly isDoubtful?: boolean;
 }
 
-export function offerQuestion(session: SpaceSession, offer: Offer): OfferQuestion {
+const weekMs = 7 * 24 * 60 * 60 * 1000;
+
+/** When each device last wrote, in milliseconds since 1970. Undefined while the log is read. */
+export type LastWrites = ReadonlyMap<DeviceId, number> | undefined;
+
+/** What a member needs in order to judge a takeover (WHO10). Undefined in a space without an admin. */
+function adviceOn(
+  session: SpaceSession,
+  offer: Offer,
+  lastWrites: LastWrites,
+): { readonly about: string; readonly isDoubtful: boolean } | undefined {
+  const admins = adminsOf(session);
+  if (offer.isByFounder === true) return { about: words.takeover.byFounder, isDoubtful: false };
+  if (admins.includes(offer.deviceId)) return undefined;
+  if (admins.includes(session.deviceId)) return { about: words.takeover.fromYou, isDoubtful: true };
+  const nowMs = Date.now();
+  const { peers } = session.status();
+  const activeMsOf = (admin: DeviceId): number =>
+    peers.some(({ deviceId, state }) => deviceId === admin && state !== 'gone')
+      ? nowMs
+      : Math.max(session.met().get(admin)?.metMs ?? 0, lastWrites?.get(admin) ?? 0);
+  const [admin] = admins.toSorted((a, b) => activeMsOf(b) - activeMsOf(a));
+  if (admin === undefined) return undefined;
+  const activeMs = activeMsOf(admin);
+  const name = nameOf(knownName(session, admin) ?? '');
+  const isRecent = nowMs - activeMs < weekMs;
+  if (!isRecent && (lastWrites === undefined || activeMs === 0))
+    return { about: words.takeover.unknown(name), isDoubtful: true };
+  return { about: words.takeover.lastActive(name, whenOf(activeMs, nowMs)), isDoubtful: isRecent };
+}
+
+export function offerQuestion(session: SpaceSession, offer: Offer, lastWrites: LastWrites): OfferQuestion {
   const { devices: staying, lost = [], isByAdmin = false } = offer;
-  const who = nameOf(offer.name);
+  const who = isByAdmin || offer.isByFounder === true ? nameOf(offer.name) : signerOf(session, offer);
+  const advice = isByAdmin ? undefined : adviceOn(session, offer, lastWrites);
   const ownerOf = ({ isOwn, deviceId }: (typeof lost)[number]): string | undefined =>
     isOwn ? undefined : nameOf(knownName(session, deviceId) ?? '');
   const others = session
@@ -36,7 +73,7 @@ export function offerQuestion(session: SpaceSession, offer: Offer): OfferQuestio
   const [title, about, caution] = isByAdmin ? notices.adminOffer(who) : notices.memberOffer(who);
   const titled = (first: string): NoticeText => [
     first,
-    about,
+    advice?.about ?? about,
     words.staying(namesOf(session, staying)),
     count === 0 ? '' : words.leaving(out),
     lost.length === 0 ? '' : words.lostDevices(labels, deviceLabel(offer.kind, offer.deviceId)),
@@ -47,6 +84,7 @@ export function offerQuestion(session: SpaceSession, offer: Offer): OfferQuestio
       text: titled(count === 0 ? title : words.takesOverWithout(who, out, count)),
       no: words.keepAccess,
       yes: words.makeAdmin(who),
+      isDoubtful: advice?.isDoubtful === true,
     };
   if (count === 0) return { text: titled(title), no: words.keepAccess, yes: words.changeAccess };
   const [first] = lost;

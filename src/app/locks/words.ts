@@ -157,6 +157,7 @@ export const words = {
         ended: 'A device that is being removed has ended it. Tick it to undo that.',
       },
     },
+    undo: ['Undo their changes since…', 'Next, you choose the time and see what would be undone.'],
     atOnce: [
       'Delete the server’s old copy right away',
       'Otherwise it stays as a safeguard until the new copy is complete, and earlier links can still open it.',

@@ -391,6 +391,24 @@ describe('notices', () => {
     },
   );
 
+  test.for([
+    [2, 'Keep access as it is'],
+    [8, 'Make Dee'],
+  ] as const)(
+    '[WHO10] if the admin wrote %i days ago, the main button of a takeover is "%s"',
+    async ([days, main]) => {
+      locks.others = locks.others.map(one => ({ ...one, lastMs: Date.now() - days * 86_400_000 }));
+      session.logged.allNames.set(device(3), new Set(['Eli', 'Dee']));
+      const offer = { ...signed, deviceId: device(3), name: 'Dee', devices: [0, 1, 2, 3].map(device) };
+      locks.show({ isFounder: false, founder: device(5), offer });
+      open();
+      await expect
+        .element(notice())
+        .toHaveTextContent(/earlier Eli\) wants to take over.*admin, Dee, who was last active/);
+      await expect.element(notice().getByRole('button', { name: main })).toHaveClass('primary');
+    },
+  );
+
   test('the buttons of a reported loss name every device that would go', { tags: 'rest' }, async () => {
     const lost = [{ deviceId: device(6), kind: 'phone', isOwn: true }] as const;
     locks.show({ offer: { ...signed, isByAdmin: true, lost, devices: [0, 1, 2].map(device) } });
@@ -428,7 +446,7 @@ describe('notices', () => {
     'an offer without this device is told; once it is accepted, the person has to decide',
     { tags: 'rest' },
     async () => {
-      locks.show({ leftBehind: { ...signed, acceptedBy: undefined } });
+      locks.show({ ...anas, leftBehind: { ...signed, acceptedBy: undefined } });
       open();
       await expect
         .element(notice())

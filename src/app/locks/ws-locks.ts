@@ -8,13 +8,14 @@ import type { DeviceId } from '../../base/ids.ts';
 import type { LeftBehind, LockState, Offer } from '../../space/locks/locks.ts';
 import { dismissReports } from '../../space/locks/removal.ts';
 import { nameOf } from '../../ui/names.ts';
+import { adminsOf } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { lockIcon } from './icons.ts';
 import { keepNews, newsOf, type LockNews } from './lock-news.ts';
-import { namesOf, namesOfRemoved, knownName } from './names.ts';
+import { namesOf, namesOfRemoved, knownName, signerOf } from './names.ts';
 import { isOlderCopy } from './older-copy.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-locks.styles.ts';
@@ -25,7 +26,7 @@ import { askToMakeAdmin, type AdminQuestion, isAdmin } from './admins.ts';
 import { ExpiryController } from '../status/expiry-controller.ts';
 import { setUrgency, type Urgency } from '../status/urgency.ts';
 import { notices, words, type EarlierLinks } from './notice-words.ts';
-import { offerQuestion } from './offer-question.ts';
+import { offerQuestion, type LastWrites } from './offer-question.ts';
 import { noticeText, type NoticeText } from '../status/notice-text.ts';
 import { deviceLabel } from '../people/device-name.ts';
 
@@ -54,6 +55,9 @@ export class WsLocks extends LitElement {
   /** For a browser that stores nothing. */
   @state() private closed: ReadonlySet<string> = new Set();
   @query('ws-new-lock') private dialog!: WsNewLock;
+  @state() private lastWrites: LastWrites;
+  /** The lengths of the admins' logs when `lastWrites` was read. */
+  #adminLogs: string | undefined;
   #line: Line | undefined;
   readonly #expiry = new ExpiryController(this, () => this.#markRead());
 
@@ -116,9 +120,11 @@ export class WsLocks extends LitElement {
     const closedKey = `peerloom-offer-${session.spaceId}`;
     if (leftBehind !== undefined && leftBehind.wallMs !== (this.closedMs ?? Number(keptChoice(closedKey)))) {
       const close = (): void => keepChoice(closedKey, String((this.closedMs = leftBehind.wallMs)));
+      const remove = this.#removeAsker(session, leftBehind);
+      const says = remove === undefined ? notices.takenOverAlone : notices.takeoverAsked;
       return line(
-        notices.takenOverAlone(nameOf(leftBehind.name), leftBehind.wallMs),
-        this.#button(all.close, close),
+        says(signerOf(session, leftBehind), leftBehind.wallMs),
+        html`${this.#button(all.close, close)} ${remove}`,
       );
     }
     if (role === 'entering' && lock !== undefined && session.group.isRestored)
@@ -143,7 +149,12 @@ export class WsLocks extends LitElement {
   #change(session: SpaceSession, { lock }: LockState): Line | undefined {
     const { news } = this;
     if (lock === undefined || news === undefined || news.isRead) return undefined;
-    const who = lock.deviceId === session.deviceId ? undefined : nameOf(lock.name);
+    const who =
+      lock.deviceId === session.deviceId
+        ? undefined
+        : lock.offeredMs === lock.wallMs
+          ? signerOf(session, lock)
+          : nameOf(lock.name);
     const went = news.went.filter(id => !lock.devices.some(({ deviceId }) => deviceId === id));
     const isOffer = lock.offeredMs === lock.wallMs && went.length > 0;
     const { isLockHandedOver = true, hasLeftovers = false } = this.view?.mailbox ?? {};
@@ -249,20 +260,55 @@ export class WsLocks extends LitElement {
     return close && { ...line(notices.nowAdmin(), close), urgency: 'news' };
   }
 
-  #leftBehind(session: SpaceSession, { name, wallMs }: LeftBehind, acceptedBy: DeviceId): Line {
-    const [other = ''] = namesOf(session, [acceptedBy]);
-    const separately = (): void => void session.locks().then(locks => locks.goOnSeparately());
-    return line(
-      notices.takenOver(nameOf(name), wallMs, other),
-      session.isReader ? undefined : this.#button(words.separately, separately, 'action'),
-      session.isReader ? '' : words.paused,
+  /** For an admin whom a member has left out. Removing that member ends the offer for all who have not accepted it. */
+  #removeAsker(session: SpaceSession, asker: LeftBehind): TemplateResult | undefined {
+    const admins = adminsOf(session);
+    if (!admins.includes(session.deviceId) || admins.includes(asker.deviceId)) return undefined;
+    const name = signerOf(session, asker);
+    return this.#button(
+      words.removeAsker(name),
+      () => void this.#ask({ type: 'remove', device: asker.deviceId, name }),
+      'primary',
     );
   }
 
+  #leftBehind(session: SpaceSession, leftBehind: LeftBehind, acceptedBy: DeviceId): Line {
+    const [other = ''] = namesOf(session, [acceptedBy]);
+    const facts = [signerOf(session, leftBehind), leftBehind.wallMs, other] as const;
+    if (session.isReader) return line(notices.takenOver(...facts));
+    const separately = this.#button(
+      words.separately,
+      () => void session.locks().then(locks => locks.goOnSeparately()),
+      'action',
+    );
+    const remove = this.#removeAsker(session, leftBehind);
+    return remove === undefined
+      ? line(notices.takenOver(...facts), separately, words.paused)
+      : line(notices.takeoverAccepted(...facts), html`${separately} ${remove}`, words.pausedAdmin);
+  }
+
   #offer(session: SpaceSession, offer: Offer): Line {
-    const { text, no, yes } = offerQuestion(session, offer);
-    const answer = (accepts: boolean) => () => void session.locks().then(locks => locks.answer(accepts));
-    return line(text, html`${this.#button(no, answer(false))} ${this.#button(yes, answer(true), 'primary')}`);
+    if (offer.isByAdmin !== true) this.#readLastWrites(session).catch(console.warn);
+    const { text, no, yes, isDoubtful = false } = offerQuestion(session, offer, this.lastWrites);
+    const answer = (label: string, accepts: boolean): TemplateResult =>
+      this.#button(
+        label,
+        () => void session.locks().then(locks => locks.answer(accepts)),
+        accepts === isDoubtful ? '' : 'primary',
+      );
+    return line(text, html`${answer(no, false)} ${answer(yes, true)}`);
+  }
+
+  /** Again whenever more of an admin's log has arrived, as from the mailbox. */
+  async #readLastWrites(session: SpaceSession): Promise<void> {
+    const admins = adminsOf(session);
+    const logs = [...(session.replica?.clock ?? [])]
+      .filter(([name]) => admins.some(admin => admin === session.replica?.deviceOf(name)))
+      .join();
+    if (logs === this.#adminLogs) return;
+    this.#adminLogs = logs;
+    const candidates = await (await session.locks()).candidates();
+    this.lastWrites = new Map(candidates.map(({ deviceId, lastMs }) => [deviceId, lastMs]));
   }
 
   /** It goes when it is pressed, so the focus returns to the page. */

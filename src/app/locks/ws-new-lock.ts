@@ -13,6 +13,7 @@ import type { Locks } from '../../space/locks/locks.ts';
 import { type CodeAtStake, type Pairing, codesAtStake, pairingsOf } from '../../space/locks/removal.ts';
 import type { SpaceLocks } from '../../space/locks/space-locks.ts';
 import { ownDevicesIn } from '../../space/recovery/lost-device.ts';
+import { Naming } from '../session/naming.ts';
 import { lostHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
@@ -20,7 +21,7 @@ import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { Following } from '../../ui/following.ts';
 import { tell } from '../../ui/tell.ts';
 import { filesIfAny } from '../attachments/entrance.ts';
-import { load } from '../chunks.ts';
+import { load, whenLoaded } from '../chunks.ts';
 import { knownName, namesOf } from './names.ts';
 import { isOlderCopy } from './older-copy.ts';
 import { factsOf, listedOf } from './device-facts.ts';
@@ -72,6 +73,7 @@ export class WsNewLock extends LitElement {
   /** By fingerprint: what the person has said about a recovery code. */
   @state() private keptCodes: ReadonlyMap<string, boolean> = new Map();
   @state() private withdrawsAtOnce = false;
+  @state() private undoes = false;
   #pairings: readonly Pairing[] = [];
   #own: readonly PublicKey[] = [];
   /** Names the files that only these devices have. */
@@ -125,6 +127,7 @@ export class WsNewLock extends LitElement {
     this.chosen = new Map();
     this.keptCodes = new Map();
     this.withdrawsAtOnce = false;
+    this.undoes = false;
     this.#own = this.#ownLost(asked);
     this.failure = '';
     this.#following.follow(asked);
@@ -222,6 +225,11 @@ export class WsNewLock extends LitElement {
     const codes = this.#codes;
     const lost = lostOf(asked);
     if (this.#own.length > 0) await noteLoss(session, this.#own).catch(console.warn);
+    // A removed device is no longer tied to its person.
+    const undone =
+      this.undoes && question.type === 'remove'
+        ? this.#together(question.device).filter(one => this.#those(false).includes(one))
+        : [];
     const refusal = await makeLock(session, locks, {
       ...(lost.length > 0 && this.#parts && { lost }),
       ...(codes.length > 0 && {
@@ -241,6 +249,7 @@ export class WsNewLock extends LitElement {
     // Share is open behind this dialog, and shows it.
     if (question.type === 'renew') locks.link('edit');
     this.dialog.close();
+    if (undone.length > 0) (await whenLoaded('changes')).offerUndo(session, undone);
   }
 
   override render(): TemplateResult {
@@ -280,6 +289,7 @@ export class WsNewLock extends LitElement {
   #choice(asked: Asked): TemplateResult {
     const { session, locks, question } = asked;
     const { rows } = this;
+    const naming = new Naming(session);
     const [staying, open] = [this.#those(true), this.#those(undefined)];
     const removesAdmin = this.#those(false).some(one => locks.state.admins?.includes(one));
     const isFollowed = locks.state.isFounder || (isAdmin(session, locks.state) && !removesAdmin);
@@ -313,7 +323,7 @@ export class WsNewLock extends LitElement {
           ${repeat(
             rows ?? [],
             row => row.deviceId,
-            row => this.#device(session, row),
+            row => this.#device(session, naming, row),
           )}
           <label class="device">
             <input type="checkbox" checked disabled />
@@ -323,6 +333,7 @@ export class WsNewLock extends LitElement {
         ${open.length < 2 ? nothing : html`<button type="button" class="button quiet" @click=${keepOpen}>${words.keepOpen(open.length)}</button>`}
       </fieldset>
       ${question.type === 'reading' ? nothing : html`<p class="quiet">${words.secondBrowser(removed?.name)}</p>`}
+      ${removed && isFollowed ? this.#undoChoice(isLocking) : nothing}
       ${question.type === 'reading' ? nothing : this.#terms(session, isLocking)}
       ${warning === '' ? nothing : html`<p class="failure" role="alert">${warning}</p>`}
       <p class="failure" role="alert">${this.failure}</p>
@@ -340,6 +351,18 @@ export class WsNewLock extends LitElement {
           <span>${isFollowed ? yes : words.offerYes}</span>
         </button>
       </div>`;
+  }
+
+  #undoChoice(isLocking: boolean): TemplateResult {
+    return html`<label class="device">
+      <input
+        type="checkbox"
+        ?disabled=${isLocking}
+        .checked=${live(this.undoes)}
+        @change=${() => (this.undoes = !this.undoes)}
+      />
+      <span class="name">${words.undo[0]}</span> <span class="line">${words.undo[1]}</span>
+    </label>`;
   }
 
   /** The recovery codes that the lock would end, and what becomes of the old mailbox. */
@@ -376,7 +399,7 @@ export class WsNewLock extends LitElement {
     ${session.mailbox?.status.isOn === true ? atOnce : nothing}`;
   }
 
-  #device(session: SpaceSession, row: Row): TemplateResult {
+  #device(session: SpaceSession, naming: Naming, row: Row): TemplateResult {
     const { deviceId, name = all.unmet, reason } = row;
     const stays = this.chosen.get(deviceId) ?? row.stays;
     const choose = (to: boolean): void => {
@@ -390,8 +413,9 @@ export class WsNewLock extends LitElement {
     const isAmbiguous =
       this.rows?.some(other => other !== row && other.name === row.name) === true ||
       row.name === session.profile().name;
+    const notes = naming.notes(deviceId, !isAmbiguous).map(note => `${note} · `);
     const facts = html`<span class="name">${name}</span>
-      <span class="line">${isAmbiguous ? label : nothing}${came}</span>
+      <span class="line">${isAmbiguous ? label : nothing}${notes}${came}</span>
       <span class="line">${wrote}</span>
       ${pairing && html`<span class="line reason">${words.pairing(pairing.fingerprint)}</span>`}
       ${reason === undefined ? nothing : html`<span class="line reason">${words.reasons[reason]}</span>`}`;

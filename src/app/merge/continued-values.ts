@@ -9,6 +9,7 @@ import type { KnownText } from '../../crdt/text/deleted-text.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { placeOfCharacter } from '../../space/tables/labels.ts';
+import { automatically } from '../../workspace/model/session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { recordRestores } from '../tables/duplicates.ts';
 import { openConflicts, resolveConflict, type Conflict } from './conflicts.ts';
@@ -60,7 +61,7 @@ export class ContinuedValues {
       due.add(documentId);
       queueMicrotask(() => {
         due.delete(documentId);
-        this.restore(documentId, session.pageOf(documentId).replicaId);
+        automatically(session, () => this.restore(documentId, session.pageOf(documentId).replicaId));
       });
     });
   }

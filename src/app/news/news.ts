@@ -6,6 +6,7 @@
  * else learns what was read. What was written before the device first came is not news (ADR 59).
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import { hasPersonalEdit } from '../../replica/documents/automatic-edits.ts';
 import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { readCatalogue, type CatalogueEntry } from '../../workspace/model/catalogue.ts';
@@ -169,7 +170,7 @@ export class News {
     const known = new Set(this.#state.known);
     const watched = document.hidden ? undefined : this.#shown;
     const found = this.#findIn(
-      unseen.batches.filter(({ stamp }) => stamp.wallMs >= sinceMs),
+      unseen.batches.filter(batch => batch.stamp.wallMs >= sinceMs && hasPersonalEdit(batch)),
       finder,
       documents,
       changed,

@@ -1,23 +1,17 @@
 import type { DeviceId } from '../../base/ids.ts';
-import { latestName } from '../session/devices.ts';
+import { Naming } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 
-type Session = Pick<SpaceSession, 'deviceId' | 'profile' | 'people' | 'status' | 'met' | 'named'>;
-
-/**
- * What people call a device, by the one who uses it; undefined where nobody has said. Ours is ours.
- */
-export const nameOfDevice = (session: Session, deviceId: DeviceId): string | undefined =>
+/** What screens call the person who uses a device; undefined where nobody has said. */
+export const nameOfDevice = (session: SpaceSession, deviceId: DeviceId): string | undefined =>
   deviceNamer(session)(deviceId);
 
 /** `nameOfDevice` for many devices: the status, which is costly to derive, is read once. */
-export function deviceNamer(session: Session): (deviceId: DeviceId) => string | undefined {
-  const [{ peers }, people] = [session.status(), session.people()];
+export function deviceNamer(session: SpaceSession): (deviceId: DeviceId) => string | undefined {
+  const naming = new Naming(session);
   return deviceId => {
-    if (deviceId === session.deviceId) return session.profile().name;
-    const tab = peers.find(peer => peer.deviceId === deviceId);
-    const person = tab && people.find(({ replicaId }) => replicaId === tab.replicaId);
-    return person?.profile.name ?? latestName(session, deviceId);
+    const name = naming.chosenName(deviceId);
+    return name && naming.label(deviceId, name);
   };
 }
 

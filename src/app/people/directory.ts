@@ -2,7 +2,7 @@
 import type { ReactiveControllerHost } from 'lit';
 import type { DeviceId } from '../../base/ids.ts';
 import { Following } from '../../ui/following.ts';
-import { deviceNamer } from './device-name.ts';
+import { Naming } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isDrawnName } from './first-profile.ts';
 import { type PersonRef, type Listing, Directory } from '../../workspace/model/people.ts';
@@ -14,19 +14,20 @@ export function directoryOf(session: SpaceSession): Directory {
     if (deviceId !== undefined) colours.set(deviceId, session.writerOf(replicaId).profile.colour);
   colours.set(session.deviceId, session.profile().colour);
   const listings = new Map<DeviceId, Listing>();
-  const nameOf = deviceNamer(session);
+  const naming = new Naming(session);
   for (const deviceId of [session.deviceId, ...colours.keys(), ...inLog.map(device => device.deviceId)]) {
     if (listings.has(deviceId)) continue;
     const devices = session.devicesOfPerson(deviceId);
     const named = devices.flatMap(device => {
-      const name = nameOf(device);
+      const name = naming.chosenName(device);
       return name === undefined || name === '' ? [] : [{ name, colour: colours.get(device) }];
     });
     const profile = named.find(({ name }) => !isDrawnName(name)) ?? named[0];
+    const label = profile && naming.label(deviceId, profile.name);
     for (const device of devices)
-      listings.set(device, { devices, name: profile?.name, colour: profile?.colour });
+      listings.set(device, { devices, name: profile?.name, label, colour: profile?.colour });
   }
-  return new Directory(listings);
+  return new Directory(listings, session.replica && (write => new Naming(session).authorOf(write)));
 }
 
 export const selfOf = (session: SpaceSession): PersonRef => ({

@@ -1,12 +1,10 @@
 /** A newcomer is a numbered member until they give a name, and gets a colour that others do not have. */
 import type { Profile } from '../../replica/peers/profile.ts';
+import { isNumberedName } from '../../ui/names.ts';
 
 /** Earlier versions made up names, and stored profiles still have them. */
 const madeUp =
   /^(?:Amber|Birch|Cedar|Clover|Coral|Fern|Hazel|Heron|Iris|Juniper|Lark|Linden) (?:Brook|Cove|Dale|Field|Harbour|Hill|Lane|Meadow|Pier|Ridge|Shore|Wood)$/;
-
-/** Up to 1.1, members were numbered as guests. */
-export const isNumberedName = (name: string): boolean => /^(?:Member|Guest) \d{3}$/.test(name);
 
 /** Nobody has chosen it, so the app asks for a name. */
 export const isDrawnName = (name: string): boolean => isNumberedName(name) || madeUp.test(name);

@@ -116,9 +116,10 @@ test('[AGREE23] [AGREE24] a lost one is taken out by the other, which can still 
   expect([phone, founder].map(one => one!.book.canRelease(laptop!.id))).toEqual([true, false]);
 
   const name = `${laptop!.id}.00112233445566aa`;
-  await phone!.book.release(name, 'Ana');
+  await phone!.book.release(name, 'Ms Lind');
   expect(cancelled).toContain(name);
-  const traces = () => founder!.book.tracesOf([{ name, who: 'Ana' }]);
+  const traces = () =>
+    founder!.book.tracesOf([{ name, who: 'Ana' }], signer => (signer === phone!.id ? 'Ana' : ''));
   await expect
     .poll(traces)
     .toEqual([expect.stringMatching(/^Ana had it\. Released by Ana, today \d\d:\d\d$/)]);

@@ -44,6 +44,13 @@ export const styles = css`
     line-height: 20px;
     font-weight: 600;
   }
+  .removed {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    padding: 8px 8px 0 16px;
+    color: var(--ink-2);
+  }
   .another .name {
     font-weight: 400;
   }

@@ -5,6 +5,7 @@ import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import { isDoubted, isGone, type DeviceView } from '../session/devices.ts';
+import { mayManage, Naming } from '../session/naming.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { hueClass, hueNames } from '../../ui/hues.ts';
 import { base, hues } from '../../ui/base.styles.ts';
@@ -14,7 +15,7 @@ import { nameField } from './name-field.ts';
 import { initialsAmong, nameOf } from '../../ui/names.ts';
 import { clockWords, copiedWords, deviceLine } from '../session/device-words.ts';
 import { words } from './words.ts';
-import { load } from '../chunks.ts';
+import { load, whenLoaded } from '../chunks.ts';
 import { reads } from './standing.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
@@ -36,9 +37,13 @@ export class WsPeople extends LitElement {
   @property({ attribute: false }) following: ReplicaId | undefined;
   @state() private choosing = false;
 
-  #self({ profile, status, devices }: SessionView, initials: string): TemplateResult {
+  #self({ profile, status, devices, nameNotes }: SessionView, initials: string): TemplateResult {
     const { forked, clockNote } = status;
-    const notes = [forked ? copiedWords : '', clockNote === undefined ? '' : clockWords(clockNote)];
+    const notes = [
+      ...(nameNotes?.[this.session?.deviceId ?? ''] ?? []),
+      forked ? copiedWords : '',
+      clockNote === undefined ? '' : clockWords(clockNote),
+    ];
     const isUnnamed = isDrawnName(profile.name);
     return html`<li class="person self ${isUnnamed ? 'unnamed' : ''}">
       <button
@@ -93,7 +98,7 @@ export class WsPeople extends LitElement {
               <p class="name">${name}</p>`
       }
       <p class="line ${best?.state ?? 'gone'}">
-        ${this.view?.lock?.admins?.includes(device.key as DeviceId) === true ? words.admin : nothing}
+        ${this.view?.nameNotes?.[device.key]?.map(note => `${note} · `)}
         ${reads(device, this.view?.lock) ? words.standing.reads(isGone(device)) : this.#line(device)}
       </p>
       <div class="acts">${this.#follow(device, name)} ${this.#menu(device, name)}</div>
@@ -136,6 +141,9 @@ export class WsPeople extends LitElement {
       !admins.includes(key as DeviceId) &&
       !reads(device, this.view?.lock);
     const items = [
+      ...(reads(device, this.view?.lock)
+        ? []
+        : [{ label: words.changes, run: () => this.#showChanges(key as DeviceId) }]),
       ...(canPromote ? [{ label: words.makeAdmin, run: () => void ask('admin') }] : []),
       ...(isOurs || reads(device, this.view?.lock) ? [] : [item(words.isMe, 'same')]),
       ...(canTakeOut ? [item(words.isLost, 'lost')] : []),
@@ -161,9 +169,26 @@ export class WsPeople extends LitElement {
           device => this.#device(device, initials),
         )}
       </ul>
-      ${others.length > 0 ? nothing : this.#alone()}
+      ${others.length > 0 ? nothing : this.#alone()} ${this.#removed(view)}
       <ws-lock-progress .session=${this.session} .view=${view}></ws-lock-progress>
     </section>`;
+  }
+
+  #showChanges(deviceId: DeviceId): void {
+    const { session } = this;
+    if (session !== undefined)
+      void whenLoaded('changes').then(({ showChanges }) => showChanges(session, deviceId));
+  }
+
+  /** Their changes can still be undone. */
+  #removed({ lock }: SessionView): TemplateResult | typeof nothing {
+    const { session } = this;
+    if (session === undefined || !lock?.removed.length || !mayManage(session)) return nothing;
+    const naming = new Naming(session);
+    const items = lock.removed.map(id => ({ label: naming.label(id), run: () => this.#showChanges(id) }));
+    return html`<div class="removed">
+      ${words.removed}<ws-menu label=${words.removed} .items=${items}>${icons.more}</ws-menu>
+    </div>`;
   }
 
   #alone(): TemplateResult {

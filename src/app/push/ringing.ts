@@ -9,7 +9,7 @@ import { decidersOf } from '../../space/services/decisions.ts';
 import { bellsMap, bellsOf } from '../../workspace/model/bells.ts';
 import { nodeOf } from '../../workspace/model/edits.ts';
 import { Finder } from '../news/findings.ts';
-import { nameOfDevice } from '../people/device-name.ts';
+import { Naming } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 
 type Edits = ReturnType<typeof loggedEditsOf>;
@@ -93,7 +93,7 @@ export class Ringing {
   /** Whether that device's news would list a new mention. */
   #mentions(deviceId: DeviceId, edits: Edits): boolean {
     const session = this.#session;
-    const finder = new Finder(session, { deviceId, name: nameOfDevice(session, deviceId) ?? '' });
+    const finder = new Finder(session, { deviceId, name: new Naming(session).chosenName(deviceId) ?? '' });
     if (finder.isOwn(session.deviceId)) return false;
     const texts = new Set(
       edits.flatMap(({ documentId, entries }) => (entries.length === 0 ? documentId : [])),

@@ -103,7 +103,11 @@ export class LocalDocuments {
       placeOf: anchor => text.placeOf(anchor),
       subscribe: notify => text.subscribe(notify),
       select: selection => text.select(selection),
-      cursors: () => text.cursors(),
+      cursors: () =>
+        text.cursors().map(cursor => {
+          const { profile, self } = this.#writerOf(cursor.replicaId);
+          return self ? cursor : { ...cursor, profile };
+        }),
       subscribeCursors: notify => text.subscribeCursors(notify),
     };
   }

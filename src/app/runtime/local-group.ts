@@ -17,9 +17,16 @@ export class LocalGroup implements GroupSession {
   readonly #own: readonly DeviceId[];
   readonly #subscribers = new Set<() => void>();
   readonly #join: () => Promise<JoinedGroup>;
+  readonly #nameOf: (deviceId: DeviceId) => string;
   #joined: JoinedGroup | undefined;
 
-  constructor(runtime: SpaceRuntime, catalogue: ValuesSession, sessionChanged: () => void) {
+  constructor(
+    runtime: SpaceRuntime,
+    catalogue: ValuesSession,
+    sessionChanged: () => void,
+    nameOf: (deviceId: DeviceId) => string,
+  ) {
+    this.#nameOf = nameOf;
     this.#runtime = runtime;
     this.#own = [runtime.replica.deviceId];
     this.#join = async () => {
@@ -105,7 +112,7 @@ export class LocalGroup implements GroupSession {
     return device !== undefined && !this.ours.includes(device) && this.#joined?.canRelease(device) === true;
   }
   tracesOf(wishes: Parameters<GroupSession['tracesOf']>[0]): readonly string[] {
-    return this.persons?.tracesOf(wishes) ?? [];
+    return this.persons?.tracesOf(wishes, this.#nameOf) ?? [];
   }
 
   get decidedMs(): number | undefined {

@@ -15,6 +15,7 @@ import type { Replica } from '../../replica/replica.ts';
 import type { Locks, LockState } from '../../space/locks/locks.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
+import { Naming } from '../session/naming.ts';
 import type { HallSession, PastedTexts } from '../session/network-session.ts';
 import type { Merge, MergedPage } from '../session/merge-session.ts';
 import type { Met, Person, SpaceSession, UnsharedWords } from '../session/space-session.ts';
@@ -95,6 +96,8 @@ export class LocalSession implements SpaceSession {
   #upkeepLoading: Promise<unknown> | undefined;
   #unstoredPlace: SpacePlace | undefined;
   #seen: Seen;
+  /** Until the next update of the status. */
+  #naming: Naming | undefined;
   /** The person has dismissed the notice about lost or missing changes. */
   #isLossDismissed = false;
 
@@ -118,7 +121,9 @@ export class LocalSession implements SpaceSession {
     this.#documents = runtime.use(new LocalDocuments(spaceId, documents, author => this.writerOf(author)));
     this.page = this.pageOf(this.firstPage);
     this.catalogue = this.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
-    this.group = new LocalGroup(runtime, this.catalogue, changed);
+    this.group = new LocalGroup(runtime, this.catalogue, changed, deviceId =>
+      new Naming(this).label(deviceId),
+    );
     this.network = new NetworkLevers(this, mesh, this.trace);
     this.storage = new LocalStorage(
       () => {
@@ -184,6 +189,7 @@ export class LocalSession implements SpaceSession {
   }
   #beforeUpdate(): void {
     const status = this.status();
+    this.#naming = undefined;
     this.#seen.keep();
     this.#storePlace();
     this.#people.onStatus(status);
@@ -245,7 +251,11 @@ export class LocalSession implements SpaceSession {
   }
 
   writerOf(replicaId: ReplicaId): { readonly profile: Profile; readonly self: boolean } {
-    return this.#people.writerOf(replicaId);
+    const { profile, self } = this.#people.writerOf(replicaId);
+    const deviceId = this.replica.deviceOf(replicaId);
+    if (self || deviceId === undefined) return { profile, self };
+    this.#naming ??= new Naming(this);
+    return { profile: { ...profile, name: this.#naming.label(deviceId, profile.name) }, self };
   }
 
   merge(): Merge | undefined {

@@ -97,7 +97,8 @@ export class Upkeep {
     const isQuiet =
       nowMs - this.#grownMs >= (isDeferred ? typingPauseMs : quietMs) &&
       replica.status().peers.every(({ state, ahead }) => state !== 'connected' || ahead === 0);
-    if ((!isQuiet && nowMs - this.#waitingSinceMs < patienceMs) || !this.#search()) return;
+    if (!isQuiet && nowMs - this.#waitingSinceMs < patienceMs) return;
+    if (!replica.automatically(() => this.#search())) return;
     this.#searchedLength = length;
     void this.#session.runtime?.jobs.attempt('reviewing late edits', () => this.#reviewLateEdits());
     this.#waitingSinceMs = this.#lackedBefore = undefined;

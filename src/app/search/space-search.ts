@@ -105,7 +105,11 @@ export class SpaceSearch {
     if (content === undefined) return named;
     const threads = kind === 'page' ? readThreads(this.#session.valuesOf(documentId).document) : [];
     const comments = threads.flatMap(({ id, comments: all }) =>
-      all.map(({ profile, text }) => ({ key: id, from: 0, text: `${profile.name}: ${text}` })),
+      all.map(({ author, text }) => ({
+        key: id,
+        from: 0,
+        text: `${this.#session.writerOf(author).profile.name}: ${text}`,
+      })),
     );
     return [...named, ...content.partsOf(this.#session, documentId), ...comments];
   }

@@ -88,6 +88,6 @@ test.each([
   const names = new Map();
   if (name !== undefined) met.set(device(1), { profile: { name, colour: 1 }, metMs: 1000 });
   if (wallMs !== undefined) names.set(device(1), { name: 'Logged', isAlwaysOn: false, wallMs });
-  const session = { met: () => met, named: () => ({ names, rekeyedMs: new Map() }) };
+  const session = { met: () => met, named: () => ({ names, allNames: new Map(), rekeyedMs: new Map() }) };
   expect(latestName(session, device(1))).toBe(expected);
 });

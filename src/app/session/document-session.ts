@@ -19,6 +19,8 @@ export interface PastMoment {
   readonly profile: Profile;
   /** Written on this device. */
   readonly self: boolean;
+  /** Set if its signer is not its author: a device's own repair, or what it carried over an erasure. */
+  readonly origin?: 'automatic' | 'erased' | undefined;
   /** By its author's clock, in milliseconds since 1970. */
   readonly wallMs: number;
   /** How many devices have it, if that was asked for. */

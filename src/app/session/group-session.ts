@@ -22,7 +22,10 @@ export interface PersonSession {
   /** Cancels another person's booking. Returns a signed record to store in the sheet. */
   release(wish: string, who: string): Promise<Uint8Array>;
   /** One sentence for each of these wishes that another device cancelled. */
-  tracesOf(wishes: readonly { readonly name: string; readonly who: string }[]): readonly string[];
+  tracesOf(
+    wishes: readonly { readonly name: string; readonly who: string }[],
+    nameOfSigner: (deviceId: DeviceId) => string,
+  ): readonly string[];
 }
 
 /**

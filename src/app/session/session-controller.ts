@@ -5,10 +5,12 @@
  */
 import type { ReactiveControllerHost } from 'lit';
 import type { ReplicaId } from '../../base/ids.ts';
+import type { DeviceId } from '../../base/ids.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import type { LockState } from '../../space/locks/locks.ts';
 import type { MailboxView } from './mailbox-session.ts';
 import type { Merge } from './merge-session.ts';
+import { Naming } from './naming.ts';
 import type { Person, SpaceSession } from './space-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { announcement, presenceOf, type Presence } from './announcements.ts';
@@ -52,6 +54,8 @@ export interface SessionView {
   /** The server's limits hold up a relayed link. */
   readonly isSlowed?: boolean;
   readonly people: readonly Person[];
+  /** By device, as `Naming.notes`. */
+  readonly nameNotes?: Readonly<Record<string, readonly string[]>>;
   readonly devices: DevicesView;
   /** The browser has promised not to clear this device's copy. */
   readonly isProtected: boolean;
@@ -164,7 +168,15 @@ export class SessionController {
     if (session === undefined) return;
     const status = session.shownStatus?.() ?? session.status();
     const people = session.people();
-    const presence = presenceOf(status, people);
+    const naming = new Naming(session, status, people);
+    const labelled = people.map(person => {
+      const deviceId = status.peers.find(({ replicaId }) => replicaId === person.replicaId)?.deviceId;
+      const { profile } = person;
+      return deviceId
+        ? { ...person, profile: { ...profile, name: naming.label(deviceId, profile.name) } }
+        : person;
+    });
+    const presence = presenceOf(status, labelled);
     const was = this.#presence;
     const said = was === undefined ? undefined : announcement(was, presence, session.isReader);
     this.#presence = presence;
@@ -184,7 +196,13 @@ export class SessionController {
       missing,
       lostCopy: session.lostCopy(),
       isSlowed: session.isSlowed?.() === true,
-      people,
+      people: labelled,
+      nameNotes: Object.fromEntries(
+        [session.deviceId, ...devices.others.map(({ key }) => key as DeviceId)].map(id => [
+          id,
+          naming.notes(id),
+        ]),
+      ),
       devices,
       isProtected: session.isProtected(),
       profile: session.profile(),

@@ -56,7 +56,18 @@ export interface SpaceSession {
   readonly group: GroupSession;
   readonly hall: HallSession;
   /** The log, for what is new. Absent in a session that has none. */
-  readonly replica?: Pick<Replica, 'clock' | 'delivered' | 'deviceOf' | 'readFurther' | 'nameOf' | 'baseOf'>;
+  readonly replica?: Pick<
+    Replica,
+    | 'clock'
+    | 'delivered'
+    | 'deviceOf'
+    | 'readFurther'
+    | 'nameOf'
+    | 'baseOf'
+    | 'automatically'
+    | 'gate'
+    | 'replicaId'
+  >;
   /** When this session began, and the vector clock then. Code that loads later starts here, and misses nothing. */
   readonly opening: { readonly wallMs: number; readonly clock: ReadonlyMap<ReplicaId, number> };
   readonly spaceId: SpaceId;
@@ -105,7 +116,7 @@ export interface SpaceSession {
   /** The other devices that were ever met here. */
   met(): ReadonlyMap<DeviceId, Met>;
   /** What the log says of each device, also of those that were never met. */
-  named(): Pick<DeviceNames, 'names' | 'rekeyedMs'>;
+  named(): Pick<DeviceNames, 'names' | 'allNames' | 'rekeyedMs'>;
   /**
    * Whether the browser has promised not to evict this device's copy when disk space runs short.
    */

@@ -104,6 +104,10 @@ Anyone who has this link can ${isReader ? 'read everything in the space, and cha
     'newer-link-open':
       'This browser is waiting for that space under a newer link. Restore the backup here once a member has been online, or now in another browser or profile.',
   },
+  nothingNew: 'That file has no new changes.',
+  deleted: 'These documents were deleted, but the space still holds them:',
+  restoreOne: (title: string): string => `Restore “${title}”`,
+  restoredOne: (title: string): string => `“${title}” is back in the list.`,
   aboutBackup:
     'A backup has every change of this space, but not its attached files: Export saves those. It can be opened only with a member’s recovery code or the link of the space, so keep the link with it. Restoring adds what’s missing and replaces nothing.',
   sevenDays:

@@ -1,5 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
+import type { DocumentId } from '../../base/ids.ts';
+import { addDocument, readCatalogue, removeDocument } from '../../workspace/model/catalogue.ts';
+import { purge } from '../../workspace/model/folders.ts';
 import { accessibilityFaults, faultsInTheme } from '../testing/axe.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { takenSentence } from './words.ts';
@@ -116,4 +119,22 @@ test('compacting is offered to the founder once it saves 2 MB', { tags: 'rest' }
   await button.click();
   await expect.element(page.getByText('Compacted.')).toBeVisible();
   expect(compact).toHaveBeenCalledOnce();
+});
+
+test('[WHO9] a backup offers what was emptied from the trash, but not what was erased', async () => {
+  const session = element.session!;
+  const erased = 'ab'.repeat(16) as DocumentId;
+  session.catalogue.transact(catalogue => {
+    addDocument(catalogue, erased, 'board', '');
+    for (const id of [session.firstPage, erased]) {
+      removeDocument(catalogue, id, { name: 'Kim', wallMs: 0 });
+      purge(catalogue, id);
+    }
+  });
+  await userEvent.upload(page.getByLabelText('Restore from a file'), new File(['x'], 'backup.peerloom'));
+  await page.getByRole('button', { name: 'Restore “' }).click();
+  await expect.element(page.getByText('“words” is back in the list.')).toBeVisible();
+  expect(readCatalogue(session.catalogue.document, session.firstPage).removed).toMatchObject([
+    { documentId: erased },
+  ]);
 });

@@ -4,6 +4,8 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
+import { restoreDocument, type CatalogueEntry } from '../../workspace/model/catalogue.ts';
+import { restorableDocuments, shownTitleOf } from '../documents/deleted-documents.ts';
 import { fileNameOf } from '../documents/markdown-files.ts';
 import { saveFile } from '../../ui/save-file.ts';
 import { icons } from '../../ui/all-icons.ts';
@@ -40,6 +42,8 @@ export class WsStorage extends LitElement {
   @state() private needsLink = false;
   /** A backup of another space, which opens with that space's link. */
   @state() private foreign: File | undefined;
+  /** Offered after a backup was read, which cannot undo a later deletion. */
+  @state() private deleted: readonly CatalogueEntry[] = [];
   @query('input.link') private link!: HTMLInputElement | null;
 
   protected override firstUpdated(): void {
@@ -55,6 +59,7 @@ export class WsStorage extends LitElement {
     if (this.busy) return;
     this.busy = true;
     this.said = '';
+    this.deleted = [];
     try {
       this.said = await work();
     } catch (error) {
@@ -101,6 +106,9 @@ export class WsStorage extends LitElement {
     this.foreign = undefined;
     void this.#do(async () => {
       const taken = await session.storage.take(file);
+      if (!session.isReader && (taken.ok || taken.reason === 'incomplete'))
+        this.deleted = restorableDocuments(session);
+      if (taken.ok && taken.added === 0 && this.deleted.length > 0) return words.nothingNew;
       if (taken.ok || taken.reason !== 'another-space') return takenSentence(taken);
       this.foreign = file;
       if (note === undefined) return takenSentence(taken);
@@ -171,6 +179,19 @@ export class WsStorage extends LitElement {
       </ul>`;
   }
 
+  #deleted(session: SpaceSession): TemplateResult | typeof nothing {
+    if (this.deleted.length === 0) return nothing;
+    const restore = (entry: CatalogueEntry): void => {
+      session.catalogue.transact(catalogue => restoreDocument(catalogue, entry.documentId));
+      this.deleted = restorableDocuments(session);
+      this.said = words.restoredOne(shownTitleOf(session, entry));
+    };
+    return html`<p>${words.deleted}</p>
+      <div class="actions">
+        ${this.deleted.map(entry => html`<button type="button" class="button" @click=${() => restore(entry)}>${words.restoreOne(shownTitleOf(session, entry))}</button>`)}
+      </div>`;
+  }
+
   #compaction(session: SpaceSession): TemplateResult | typeof nothing {
     const compaction = session.storage.compaction?.();
     if (!isWorthOffering(compaction)) return nothing;
@@ -221,7 +242,7 @@ export class WsStorage extends LitElement {
       </div>
       ${this.progress === undefined ? nothing : html`<progress aria-label=${words.writing} value=${this.progress}></progress>`}
       <p class="said" role="status">${this.progress === undefined ? this.said : words.writing}</p>
-      ${this.#linkOf(session)}
+      ${this.#deleted(session)} ${this.#linkOf(session)}
       <p class="quiet">${words.aboutBackup}</p>
       <details>
         <summary>${words.more}</summary>

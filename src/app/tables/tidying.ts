@@ -44,7 +44,8 @@ export function keepTidy(session: Session): void {
     due.add(documentId);
     queueMicrotask(() => {
       try {
-        if (changed.local || !isCatchingUp(session)) tidyPage(session, documentId);
+        if (changed.local || !isCatchingUp(session))
+          session.replica.automatically(() => tidyPage(session, documentId));
         seen.add(labelsOf(text));
       } finally {
         due.delete(documentId);

@@ -369,7 +369,11 @@ export class PlainSession implements SpaceSession {
   met(): ReadonlyMap<DeviceId, Met> {
     return this.metBefore;
   }
-  readonly logged: ReturnType<SpaceSession['named']> = { names: new Map(), rekeyedMs: new Map() };
+  readonly logged: ReturnType<SpaceSession['named']> = {
+    names: new Map(),
+    allNames: new Map(),
+    rekeyedMs: new Map(),
+  };
   named(): ReturnType<SpaceSession['named']> {
     return this.logged;
   }

@@ -34,7 +34,7 @@ const words = {
   top: 'No folder',
   empty: (count: number) => ({
     title: 'Empty the trash?',
-    text: `${countOf(count, 'document')} will leave the list for everyone. Nothing is erased: the history on every member’s device, and backups, still have all of it.`,
+    text: `${countOf(count, 'document')} will leave the list for everyone. Nothing is erased: the history on every member’s device, and backups, still have all of it, and admins can restore it.`,
     no: 'Cancel',
     yes: 'Empty the trash',
   }),

@@ -24,7 +24,7 @@ export function shownPlace(place: ScreenContext): TemplateResult {
   const { session, view } = place;
   if (view.atSettings) return settings(place);
   if (view.atHome) return html`<ws-home .shelf=${session.shelf} .isReader=${session.isReader}></ws-home>`;
-  if (!isReadable(view)) return absentDocument(view, place.restore);
+  if (!isReadable(view)) return absentDocument(session, view, place.restore);
   return html`<div class="unknown">
     <h2>${words.newerKind.title}</h2>
     <p>${words.newerKind.about}</p>

@@ -4,31 +4,40 @@ import { repeat } from 'lit/directives/repeat.js';
 import { icons } from '../../ui/all-icons.ts';
 import { tell } from '../../ui/tell.ts';
 import { iconOf } from '../documents/by-kind.ts';
-import type { ListedDocument } from '../documents/documents-controller.ts';
+import { isErased } from '../documents/deleted-documents.ts';
+import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
 import { isPurged } from '../../workspace/model/folders.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { FoldersController } from './folders-controller.ts';
 import { RowsController } from './rows-controller.ts';
 import { words } from './words.ts';
 
+/** What is in the trash, or what has been emptied from it. */
+type TrashList = 'deleted' | 'emptied';
+
 export class RailTrash {
   readonly #host: LitElement;
   readonly #folders: FoldersController;
   readonly #rows: RowsController;
+  readonly #list: TrashList;
   #isOpen = false;
 
-  constructor(host: LitElement, folders: FoldersController) {
+  constructor(host: LitElement, folders: FoldersController, list: TrashList) {
+    this.#list = list;
     this.#host = host;
     this.#folders = folders;
     const find = (selector: string) => () => host.renderRoot.querySelector<HTMLElement>(selector);
-    this.#rows = new RowsController(host, find('.removed'), find('nav'));
+    this.#rows = new RowsController(host, find(`.removed.${list}`), find('nav'));
   }
 
-  render(
-    { catalogue, isReader }: SpaceSession,
-    all: readonly ListedDocument[],
-  ): TemplateResult | typeof nothing {
-    const removed = all.filter(({ documentId }) => !isPurged(catalogue.document, documentId));
+  render(session: SpaceSession, { removed: all, mayManage }: DocumentsView): TemplateResult | typeof nothing {
+    const { catalogue, isReader } = session;
+    const isTrash = this.#list === 'deleted';
+    const removed = all.filter(one =>
+      isPurged(catalogue.document, one.documentId)
+        ? !isTrash && mayManage && !isErased(session, one)
+        : isTrash,
+    );
     if (removed.length === 0) return nothing;
     const rows = this.#isOpen ? this.#rows.drawn(removed.length) : [];
     return html`<details
@@ -38,8 +47,8 @@ export class RailTrash {
         this.#host.requestUpdate();
       }}
     >
-      <summary>${words.rail.deleted} <span class="count">${removed.length}</span></summary>
-      <ul class="removed">
+      <summary>${words.rail[this.#list]} <span class="count">${removed.length}</span></summary>
+      <ul class="removed ${this.#list}">
         ${repeat(
           rows,
           row => removed[row]?.documentId,
@@ -49,7 +58,7 @@ export class RailTrash {
       <button
         type="button"
         class="restore"
-        ?hidden=${isReader}
+        ?hidden=${!isTrash || !mayManage}
         @click=${() =>
           this.#folders.ask(({ askToEmpty }) =>
             askToEmpty(

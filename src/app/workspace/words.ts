@@ -51,6 +51,7 @@ export const words = {
     moveToFolder: 'Move to folder…',
     renameFolder: 'Rename',
     deleteFolder: 'Delete folder, keep its documents',
+    emptied: 'Emptied from the trash',
     empty: 'Empty the trash…',
     deleted: 'Deleted',
     restore: 'Restore',

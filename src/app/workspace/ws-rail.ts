@@ -69,7 +69,7 @@ export class WsRail extends LitElement {
     () => this.renderRoot.querySelector('nav'),
   );
   readonly #folders = new FoldersController(this);
-  readonly #trash = new RailTrash(this, this.#folders);
+  readonly #trash = (['deleted', 'emptied'] as const).map(list => new RailTrash(this, this.#folders, list));
   /** The title of the document in `renaming`. */
   #title: StoredText | undefined;
   readonly #news = new NewsController(this);
@@ -428,7 +428,7 @@ export class WsRail extends LitElement {
         >
           ${this.#items(view)}
         </ul>
-        ${this.searching ? nothing : this.#trash.render(session, view.removed)}
+        ${this.searching ? nothing : this.#trash.map(list => list.render(session, view))}
       </nav>
       <ws-other-spaces .shelf=${session.shelf} ?hidden=${view.atHome}></ws-other-spaces>
       <div class="foot">

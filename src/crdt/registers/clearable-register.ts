@@ -16,7 +16,7 @@
  */
 import type { Reader } from '../../base/codec.ts';
 import { compareHybridTime, isHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
-import type { Applied, Context } from '../context.ts';
+import type { Applied, Context, OpId } from '../context.ts';
 import { readArrayHead, readValue, type Value } from '../value.ts';
 import type { MVSetOp } from './messages.ts';
 import { MVRegister } from './mv-register.ts';
@@ -70,6 +70,8 @@ interface Stamped {
   readonly value: Value;
 }
 
+type StampedWrite = Stamped & { readonly id: OpId };
+
 /** One value: the latest. */
 export class ClearableRegister extends Clearable<RegisterChange> {
   readonly #context: Context;
@@ -82,6 +84,11 @@ export class ClearableRegister extends Clearable<RegisterChange> {
   /** `undefined` if nothing was written since the last clear. */
   get value(): Value | undefined {
     return this.#latest()?.value;
+  }
+
+  /** @internal The operation that wrote `value`. */
+  get write(): OpId | undefined {
+    return this.#latest()?.id;
   }
 
   localSet(value: Value): readonly MVSetOp[] {
@@ -97,14 +104,15 @@ export class ClearableRegister extends Clearable<RegisterChange> {
     return { value: this.value };
   }
 
-  #latest(): Stamped | undefined {
-    let latest: Stamped | undefined;
+  #latest(): StampedWrite | undefined {
+    let latest: StampedWrite | undefined;
     // They are in the order of replica ids, so of two equal stamps the one with the higher id
     // counts as later.
-    for (const { value } of this.register.siblings.siblings()) {
+    for (const { value, dot } of this.register.siblings.siblings()) {
       const stamped = stampedOf(value);
       if (stamped === undefined) continue;
-      if (latest === undefined || compareHybridTime(stamped.stamp, latest.stamp) >= 0) latest = stamped;
+      if (latest === undefined || compareHybridTime(stamped.stamp, latest.stamp) >= 0)
+        latest = { stamp: stamped.stamp, value: stamped.value, id: dot };
     }
     return latest;
   }

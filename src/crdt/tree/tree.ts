@@ -14,7 +14,7 @@
 import { assert } from '../../base/assert.ts';
 import { compareHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { compareOpIds, type Applied, type Context, type OpId } from '../context.ts';
-import { Slots, type Slot } from '../slots/slots.ts';
+import { slotId, Slots, type Slot } from '../slots/slots.ts';
 import type { InsertPosition } from '../text/gap.ts';
 import type { Agent } from '../text/agents.ts';
 import { toWellFormed } from '../text/surrogates.ts';
@@ -68,6 +68,12 @@ export class Tree {
 
   get(node: OpId, key: string): Value | undefined {
     return this.#existing(node).entries?.get(key)?.value;
+  }
+
+  /** @internal The operation that put `node` where it is. */
+  moveOf(node: OpId): OpId {
+    const { slot } = this.#existing(node);
+    return slot === undefined ? node : slotId(slot);
   }
 
   /** The operation that last set `key` of `node`. */

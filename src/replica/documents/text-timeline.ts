@@ -22,6 +22,7 @@ import type { Reading } from '../../sync/pasts.ts';
 import type { DivergedBatch, Divergence } from '../log/divergence.ts';
 import { renamed } from '../log/renaming.ts';
 import { carriedBy } from '../../sync/locks/carried.ts';
+import { hasPersonalEdit } from './automatic-edits.ts';
 
 export interface Moment {
   readonly id: BatchId;
@@ -34,6 +35,8 @@ export interface Moment {
   readonly wallMs: number;
   /** The first counter after it. */
   readonly end: number;
+  /** No person asked for it. */
+  readonly isAutomatic?: true;
   /** The same for each author from before history was erased. All that one carrier holds is one moment. */
   readonly carried?: Map<ReplicaId, number>;
 }
@@ -232,8 +235,10 @@ export class TextTimeline {
       }
       const isSameTime = Math.floor((last?.wallMs ?? 0) / joinedMs) === Math.floor(wallMs / joinedMs);
       const joins = last?.at === at || (at < this.#keysFrom && isSameTime);
-      if (joins && last?.name === name && last.carried === undefined) this.#moments.pop();
-      this.#moments.push({ id, at, replicaId, name, wallMs, end });
+      const isAutomatic = hasPersonalEdit(batch, this.documentId) ? undefined : true;
+      if (joins && last?.name === name && last.carried === undefined && last.isAutomatic === isAutomatic)
+        this.#moments.pop();
+      this.#moments.push({ id, at, replicaId, name, wallMs, end, ...(isAutomatic && { isAutomatic }) });
     }
   }
 

@@ -18,8 +18,13 @@ export interface DeviceName {
   readonly isAlwaysOn: boolean;
 }
 
+/** A name that grows within this time was signed half typed, and is no earlier name. */
+const typingMs = 10_000;
+
 export class DeviceNames {
   readonly names = new Map<DeviceId, DeviceName & { readonly wallMs: number }>();
+  /** Every name that each device has signed, in the order of delivery. */
+  readonly allNames = new Map<DeviceId, Set<string>>();
   /** When each device last said that it has the key of a lock, in milliseconds since 1970. */
   readonly rekeyedMs = new Map<DeviceId, number>();
   /** How many of each log's batches are names. */
@@ -76,8 +81,14 @@ export class DeviceNames {
       isAlwaysOn: (reader.byte() & 1) === 1,
       name: cleanName(reader.varString(4 * nameLengthMax)),
     }));
-    if (read.ok && wallMs >= (this.names.get(deviceId)?.wallMs ?? 0))
-      this.names.set(deviceId, { ...read.value, wallMs });
+    if (!read.ok) return;
+    const last = this.names.get(deviceId);
+    const all = this.allNames.get(deviceId) ?? new Set<string>();
+    const isTypedOn =
+      last !== undefined && read.value.name.startsWith(last.name) && wallMs - last.wallMs < typingMs;
+    if (isTypedOn && [...all].at(-1) === last.name) all.delete(last.name);
+    this.allNames.set(deviceId, all.add(read.value.name));
+    if (wallMs >= (last?.wallMs ?? 0)) this.names.set(deviceId, { ...read.value, wallMs });
   }
 
   /**

@@ -7,7 +7,7 @@ import { countersOf, mergeOps } from '../../crdt/text/op-log.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
-import { documentSection, textSection, type Batch, type Operations } from '../../sync/batch.ts';
+import { documentSection, textSection, type Batch, type Operations, type Section } from '../../sync/batch.ts';
 import { carriedBy, carriedSection, type Carried } from '../../sync/locks/carried.ts';
 import type { Reading } from '../../sync/pasts.ts';
 
@@ -61,17 +61,28 @@ export function* changesIn(
   log?: BatchLog,
 ): Iterable<Change> {
   if (batch.body.type !== 'operations') return;
+  let { firstCounter } = batch.body;
+  for (const section of batch.body.sections) {
+    yield* changesOfSection(batch, section, firstCounter, documents, log);
+    firstCounter += section.counters;
+  }
+}
+
+/** The same for one of its sections, which begins at `firstCounter`. */
+export function changesOfSection(
+  batch: Batch,
+  section: Section,
+  firstCounter: number,
+  documents: Pick<Documents, 'document'>,
+  log?: BatchLog,
+): Change[] {
+  if (section.kind === carriedSection)
+    return carriedBy(batch, section, log).flatMap(carried => decodeChange(carried, documents) ?? []);
   const reading = log?.readingOf(batch);
   const author = reading?.author ?? batch.replicaId;
   const forebears = log?.forebearsOf(author) ?? [];
-  let { firstCounter } = batch.body;
-  for (const section of batch.body.sections) {
-    const changes = carriedBy(batch, section, log).map(carried => decodeChange(carried, documents));
-    if (section.kind !== carriedSection)
-      changes.push(decodeChange({ ...section, author, forebears, firstCounter }, documents, reading));
-    yield* changes.filter(change => change !== undefined);
-    firstCounter += section.counters;
-  }
+  const change = decodeChange({ ...section, author, forebears, firstCounter }, documents, reading);
+  return change === undefined ? [] : [change];
 }
 
 /** Of edits that are in no batch yet. */

@@ -1,5 +1,6 @@
 /** What the log says of each device that a new lock can list. */
 import { decisionRecordIdOf, type DeviceId, type DocumentId, type SpaceId } from '../../base/ids.ts';
+import { hasPersonalEdit } from '../../replica/documents/automatic-edits.ts';
 import { editsIn, type Edit } from '../../replica/documents/edits-in.ts';
 import { writersIn } from '../../replica/locks/new-lock.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
@@ -42,6 +43,7 @@ export async function readCandidates(
     // The app writes that record, and no person.
     if (batch.body.type !== 'operations' || batch.body.sections.every(one => one.documentId === decisions))
       continue;
+    if (!hasPersonalEdit(batch)) continue;
     const own = edits.get(deviceId) ?? [];
     edits.set(deviceId, own);
     own.push(batch);

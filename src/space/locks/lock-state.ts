@@ -136,6 +136,7 @@ export function offerOf(
     ...signedOf(lock),
     devices,
     ...(holder.adminRoots?.has(rootOf(firstOf(line))) === true && { isByAdmin: true }),
+    ...(isFounders(holder, line) && { isByFounder: true }),
     ...(terms && lost.length > 0 && { ...signedOf(firstOf(line)), lost, kind: terms.kind }),
   };
 }

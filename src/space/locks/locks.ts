@@ -46,6 +46,8 @@ export interface Offer extends LockSigner {
   readonly devices: readonly DeviceId[];
   /** An admin has signed it. Until it is answered, this device sends no changes. */
   readonly isByAdmin?: boolean;
+  /** Its signer started the space, and has since been replaced as its admin. */
+  readonly isByFounder?: boolean;
   /** What its signer's device is: `phone`, `computer` or `device`. */
   readonly kind?: string;
   /** The devices that its signer reports as lost. `isOwn`: it was the signer's person's. */

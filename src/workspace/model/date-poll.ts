@@ -10,7 +10,7 @@ import { isId, type DeviceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import { descriptionOf } from './description.ts';
-import { decodePerson, encodePerson, personIn, type Directory, type PersonRef } from './people.ts';
+import { decodePerson, encodePerson, type Directory, type PersonRef } from './people.ts';
 import { setMember, together, type Edit, setValue } from './edits.ts';
 import { ballotOf, readBallots, type Answer, duplicateKeys, readPoll, type Poll } from './poll.ts';
 import type { AnswerFacts } from './fields.ts';
@@ -133,7 +133,10 @@ export function readClosing(
   const late = people.filter(
     one => !directory.devicesOf(one.deviceId).some(device => seen.includes(`${device} ${signatureOf(one)}`)),
   );
-  return { by: personIn(by, directory).name, late: late.map(({ name }) => name) };
+  return {
+    by: directory.authorOf(document.register('closed').write, by),
+    late: late.map(({ name }) => name),
+  };
 }
 
 /** Also closes the poll. */

@@ -10,7 +10,7 @@ import { parseOpId } from '../../crdt/parse-op-id.ts';
 import type { Parent, Spot } from '../../crdt/tree/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import { keyOf } from '../../ui/values.ts';
-import { encodePerson, personIn, type Directory, type PersonRef } from './people.ts';
+import { encodePerson, type Directory, type PersonRef } from './people.ts';
 
 /** Returns undefined if it changed nothing. */
 export type Edit = (document: Document) => Edit | undefined;
@@ -72,12 +72,13 @@ export function trashNode(tree: DocumentTree, node: OpId, by: PersonRef): boolea
   return true;
 }
 
-/** Empty if an older version deleted it without saying. */
+/** Empty if that is unknown, and for a card that has moved to another board, which a repair may have deleted. */
 export function deleterOf(tree: DocumentTree, node: OpId, directory: Directory): string {
+  if (tree.get(node, 'movedTo') !== undefined) return '';
   const by = tree.get(node, 'by') ?? '';
   const deleter = tree.get(node, 'deleter');
   // An older version may have deleted it again since.
-  return personIn(Array.isArray(deleter) && deleter[0] === by ? deleter : [by], directory).name;
+  return directory.authorOf(tree.moveOf(node), Array.isArray(deleter) && deleter[0] === by ? deleter : [by]);
 }
 
 /**

@@ -23,7 +23,7 @@ import { nobleCrypto } from '../../sync/crypto.ts';
 import { keyOf, textValue } from '../../ui/values.ts';
 import { noteIdPrefix } from './note-ids.ts';
 import { isPartOf } from './is-part-of.ts';
-import type { NoteSession, NoteText, Values } from './session.ts';
+import { automatically, type NoteSession, type NoteText, type Values } from './session.ts';
 import { exportedMarkdown } from '../../space/pages/shown-markdown.ts';
 
 /** The stored value of a note, in UTF-16 units. The text may be longer. */
@@ -105,6 +105,9 @@ export class Note<Text extends NoteText = NoteText> {
 
   /** Makes the text itself say what `read` returns. Call it before editing, and after changes. */
   settle(): void {
+    automatically(this.#session, () => this.#settle());
+  }
+  #settle(): void {
     for (const { duplicate, original } of duplicatesIn(this.#facts.values())) this.#drop(duplicate, original);
     this.#merge(this.#stored);
     // A list of thousands of cards reads only the texts of those that have a fact.
@@ -198,6 +201,18 @@ export function duplicateStarts(document: Values['document']): OpId[] {
   return notes
     .keys()
     .flatMap(key => duplicatesIn(notes.gSet(key).values()).map(({ duplicate }) => duplicate.target));
+}
+
+/** The first character of every copy in a document's notes. */
+export function copyStarts(document: Values['document']): OpId[] {
+  const notes = document.map('notes');
+  return notes.keys().flatMap(key =>
+    notes
+      .gSet(key)
+      .values()
+      .flatMap(decodeCopy)
+      .map(({ target }) => target),
+  );
 }
 
 const unitOf = ({ target }: Copy, offset: number): IdRange => ({

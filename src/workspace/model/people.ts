@@ -4,6 +4,7 @@
  * the id is for older versions, and for devices whose name is not known here.
  */
 import { isId, type DeviceId } from '../../base/ids.ts';
+import type { OpId } from '../../crdt/context.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { cleanTitle } from '../../ui/values.ts';
@@ -17,14 +18,18 @@ export interface Listing {
   /** All of the person's devices, ascending. */
   readonly devices: readonly DeviceId[];
   readonly name: string | undefined;
+  /** Shown in place of `name`, which someone else may have too. */
+  readonly label?: string | undefined;
   readonly colour: number | undefined;
 }
 
 export class Directory {
   readonly #listings: ReadonlyMap<DeviceId, Listing>;
+  readonly #signerOf: ((write: OpId) => string) | undefined;
 
   /** An empty directory treats every device as a person of its own. */
-  constructor(listings: ReadonlyMap<DeviceId, Listing> = new Map()) {
+  constructor(listings: ReadonlyMap<DeviceId, Listing> = new Map(), signerOf?: (write: OpId) => string) {
+    this.#signerOf = signerOf;
     this.#listings = listings;
   }
 
@@ -41,8 +46,17 @@ export class Directory {
 
   /** `stored` with the person's present name and colour, as far as they are known. */
   resolve<T extends PersonRef>(stored: T): T {
-    const { name = stored.name, colour = stored.colour } = this.#listings.get(stored.deviceId) ?? {};
-    return { ...stored, name, colour };
+    const {
+      name = stored.name,
+      label = name,
+      colour = stored.colour,
+    } = this.#listings.get(stored.deviceId) ?? {};
+    return { ...stored, name: label, colour };
+  }
+
+  /** Who signed `write`. Only a directory without a log goes by the person that was stored with it. */
+  authorOf(write: OpId | undefined, stored: Value | undefined): string {
+    return (write && this.#signerOf?.(write)) ?? personIn(stored, this).name;
   }
 
   /** Each person with a known name, once. */

@@ -21,7 +21,7 @@ import {
   groupDuplicates,
 } from '../../ui/time-span.ts';
 import { cleanTitle, keyOf } from '../../ui/values.ts';
-import { decodePerson, Directory, encodePerson, personIn, type PersonRef } from './people.ts';
+import { decodePerson, Directory, encodePerson, type PersonRef } from './people.ts';
 import { setMember, together, type Edit } from './edits.ts';
 
 export const pollTree = 'answers';
@@ -167,10 +167,15 @@ export function readRuleChanges(
   return document
     .list('rule-changes')
     .toArray()
-    .flatMap(value => {
+    .flatMap((value, at) => {
       const [change, by] = Array.isArray(value) ? (value as readonly Value[]) : [];
       return typeof change === 'string' && Object.hasOwn(ruleChanges, change)
-        ? [{ change: change as RuleChange, name: personIn(by, directory).name }]
+        ? [
+            {
+              change: change as RuleChange,
+              name: directory.authorOf(document.list('rule-changes').idAt(at), by),
+            },
+          ]
         : [];
     });
 }

@@ -1,5 +1,6 @@
 /** What the models need from an open space. The app and the library both provide it. */
 import type { DocumentId } from '../../base/ids.ts';
+import type { Replica } from '../../replica/replica.ts';
 import type { TextSession, ValuesSession } from '../../space/documents.ts';
 import type { IdRange } from '../../crdt/text/messages.ts';
 
@@ -11,7 +12,18 @@ export type NoteText = Pick<
   shownPlaces(ids: readonly IdRange[]): readonly { readonly from: number; readonly to: number }[];
 };
 
-export interface NoteSession<Text extends NoteText> {
+interface Logged {
+  /** Absent in a session without a log. */
+  readonly replica?: Pick<Replica, 'automatically'>;
+}
+
+/** Runs edits that no person asked for, so that they are neither attributed nor undone. */
+export function automatically({ replica }: Logged, edits: () => void): void {
+  if (replica === undefined) edits();
+  else replica.automatically(edits);
+}
+
+export interface NoteSession<Text extends NoteText> extends Logged {
   readonly catalogue: Values;
   pageOf(documentId: DocumentId): Text;
   valuesOf(documentId: DocumentId): Values;

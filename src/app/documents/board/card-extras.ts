@@ -9,6 +9,7 @@ import { keyOf } from '../../../ui/values.ts';
 import { whenOf } from '../../../ui/when.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { Directory } from '../../../workspace/model/people.ts';
+import { Naming } from '../../session/naming.ts';
 import { kinds } from '../by-kind.ts';
 import { readCatalogue, type CatalogueEntry } from '../../../workspace/model/catalogue.ts';
 import type { Editing, Step } from '../editing.ts';
@@ -34,6 +35,7 @@ export function commentsOf(
   const comments = readComments(editing.values.document, card, directory);
   if (isReader && comments.length === 0) return nothing;
   const self = selfOf(editing.session);
+  const naming = new Naming(editing.session);
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     submitDraft((event.currentTarget as HTMLElement).querySelector('textarea'), text =>
@@ -46,7 +48,8 @@ export function commentsOf(
         comment =>
           html`<li>
             <p class="by">
-              <strong>${comment.by.name}</strong> ${whenOf(comment.wallMs, Date.now())}
+              <strong>${naming.commenter(comment.id, comment.by)}</strong>
+              ${whenOf(comment.wallMs, Date.now())}
               <button
                 type="button"
                 ?hidden=${isReader || !isSamePerson(comment.by, self, directory)}

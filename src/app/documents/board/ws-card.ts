@@ -253,9 +253,11 @@ export class WsCard extends LitElement {
   #everyone({ people }: Card): readonly StoredPerson[] {
     if (this.isReader) return people;
     const { directory } = this;
-    return [selfOf(this.editing.session), ...directory.everyone(), ...people].filter(
-      (one, at, everyone) => everyone.findIndex(other => isSamePerson(one, other, directory)) === at,
-    );
+    return [
+      selfOf(this.editing.session),
+      ...directory.everyone().map(one => directory.resolve(one)),
+      ...people,
+    ].filter((one, at, everyone) => everyone.findIndex(other => isSamePerson(one, other, directory)) === at);
   }
 
   #face({ id, people }: Card, person: StoredPerson): TemplateResult {

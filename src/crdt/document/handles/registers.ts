@@ -1,3 +1,4 @@
+import type { OpId } from '../../context.ts';
 import type { ClearableMVRegister, ClearableRegister } from '../../registers/clearable-register.ts';
 import { immutable, type Value } from '../../value.ts';
 import { Handle, type Edited } from './handle.ts';
@@ -11,6 +12,11 @@ export class DocumentRegister extends Handle {
   /** `undefined` before the first write and after its key was removed. */
   get value(): Value | undefined {
     return immutable(this.#register.value);
+  }
+
+  /** @internal The operation that wrote `value`. */
+  get write(): OpId | undefined {
+    return this.#register.write;
   }
 
   /** This is an edit even if the register already shows the same value: it is the later word. */

@@ -44,6 +44,11 @@ export class DocumentTree extends Handle {
     return immutable(this.#tree.get(node, key));
   }
 
+  /** @internal The operation that put `node` where it is. */
+  moveOf(node: OpId): OpId {
+    return this.#tree.moveOf(node);
+  }
+
   /** The operation that last set `key` of `node`. */
   writeOf(node: OpId, key: string): OpId | undefined {
     return this.#tree.writeOf(node, key);

@@ -1,0 +1,36 @@
+import type { DeviceId, DocumentId } from '../../base/ids.ts';
+import type { TextEdit } from '../../crdt/undo/text-edit.ts';
+import { openConflicts, resolveConflict } from '../merge/conflicts.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { takeBack } from '../tables/undo.ts';
+
+/** Takes back what these devices did to a text. Where their value had won over someone else's, that one takes its place. */
+export function undoText(
+  session: SpaceSession,
+  devices: readonly DeviceId[],
+  textId: DocumentId,
+  edit: TextEdit,
+): void {
+  const page = session.pageOf(textId);
+  const text = page.crdt();
+  const going = page.shownPlaces(edit.inserted);
+  const contested = openConflicts(session, textId).flatMap(({ key, from, to, versions }) => {
+    const others = versions.filter(({ author }) => !devices.some(device => device === author));
+    if (
+      others.length === 0 ||
+      others[0] === versions[0] ||
+      !going.some(one => one.from < to && from < one.to)
+    )
+      return [];
+    resolveConflict(session, key);
+    const value = others.map(version => version.text).join(' ');
+    return { value, start: text.relativePosition(from, -1), end: text.relativePosition(to, 1) };
+  });
+  takeBack(page, edit, true);
+  for (const { value, ...anchor } of contested) {
+    const { from = 0, to = 0 } = page.placeOf(anchor) ?? {};
+    // More than the rest of the value may have come back here.
+    if (/\s/.test(text.slice(from, to))) page.replace(from, from, `${value} `);
+    else page.replace(from, to, value);
+  }
+}

@@ -1,0 +1,65 @@
+import { css } from 'lit';
+
+export const styles = css`
+  dialog {
+    width: 560px;
+    padding-bottom: 0;
+    overflow-wrap: anywhere;
+  }
+  .choices {
+    position: sticky;
+    bottom: 0;
+    margin: 0;
+    padding: 16px 0 24px;
+    background: var(--paper);
+  }
+  ol {
+    margin: 8px 0;
+    padding: 0;
+    list-style: none;
+  }
+  li {
+    display: flex;
+    justify-content: space-between;
+    gap: 16px;
+    padding: 6px 0;
+    border-top: 1px solid var(--line);
+  }
+  .when {
+    flex: none;
+  }
+  .when,
+  .note,
+  dd {
+    margin: 0;
+    color: var(--ink-2);
+    font-size: 14px;
+  }
+  label {
+    display: block;
+    margin: 12px 0 4px;
+  }
+  select {
+    width: 100%;
+    min-height: 44px;
+    padding: 0 8px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: var(--paper);
+    color: inherit;
+    font: inherit;
+  }
+  h3 {
+    margin: 16px 0 0;
+    padding-bottom: 4px;
+    border-bottom: 1px solid var(--line);
+    font-size: 15px;
+  }
+  dl {
+    margin: 0;
+  }
+  dt,
+  [role='status']:not(:empty) {
+    margin-top: 8px;
+  }
+`;

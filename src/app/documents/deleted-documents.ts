@@ -1,0 +1,24 @@
+/** The deleted documents that the space still holds (WHO9). */
+import { readCatalogue, type CatalogueEntry } from '../../workspace/model/catalogue.ts';
+import { isPurged } from '../../workspace/model/folders.ts';
+import { titleOf, titleUnits } from '../../workspace/model/titles.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { untitledOf } from './by-kind.ts';
+
+/** Of a deleted document. Erasing history leaves its entry, and nothing in it. */
+export function isErased(session: SpaceSession, { documentId, title }: CatalogueEntry): boolean {
+  if (title !== '' || !isPurged(session.catalogue.document, documentId)) return false;
+  const { root } = session.valuesOf(documentId).document;
+  return (
+    session.pageOf(documentId).start(1) === '' && !root.keys().some(key => root.kinds(key).includes('tree'))
+  );
+}
+
+export const restorableDocuments = (session: SpaceSession): CatalogueEntry[] =>
+  readCatalogue(session.catalogue.document, session.firstPage).removed.filter(
+    entry => !isErased(session, entry),
+  );
+
+export const shownTitleOf = (session: SpaceSession, { documentId, kind, title }: CatalogueEntry): string =>
+  title ||
+  (kind === 'page' ? titleOf(session.pageOf(documentId).start(titleUnits).split('\n')) : untitledOf(kind));

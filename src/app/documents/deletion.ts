@@ -1,0 +1,13 @@
+import { dayOf } from '../../ui/when.ts';
+import type { RemovedEntry } from '../../workspace/model/catalogue.ts';
+import { namingWords } from '../session/naming-words.ts';
+import { isErasedLog, Naming } from '../session/naming.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+
+/** A sentence that says who signed a document's deletion. */
+export function deletionOf(session: SpaceSession, { documentId, remover }: RemovedEntry): string {
+  const { write } = session.catalogue.document.map('documents').map(documentId).register('removed');
+  if (write === undefined || isErasedLog(session.replica, write.replicaId))
+    return namingWords.deletedBeforeErasure;
+  return namingWords.deleted(new Naming(session).authorOf(write, 'full'), remover && dayOf(remover.wallMs));
+}

@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import { PlainSession } from '../testing/plain-session.ts';
+import { device, peer, status } from '../testing/plain-status.ts';
+import { twoDevices } from '../testing/two-devices.ts';
+import { directoryOf, selfOf } from '../people/directory.ts';
+import { readResult, setClosed } from '../../workspace/model/date-poll.ts';
+import { deleterOf, trashNode } from '../../workspace/model/edits.ts';
+import { addAnswer, pollTree } from '../../workspace/model/poll.ts';
+import { skeletonOf } from './name-skeleton.ts';
+import { mayManage, Naming } from './naming.ts';
+
+/** Device 1 is Ms Lind's, and device 2 was called Kim. */
+function inClass(kimsName: string, founder: number | undefined): PlainSession {
+  const session = new PlainSession();
+  const pill = { type: 'together', holding: 3, known: 3, keeping: false, signaling: 'connected' } as const;
+  session.show(status(pill, { peers: [peer(1), peer(2)] }), ['Ms Lind', kimsName]);
+  session.plainLocks.show({
+    isFounder: founder === 0,
+    founder: founder === undefined ? undefined : device(founder),
+  });
+  session.logged.allNames.set(device(2), new Set(['Member 123', 'Kim', kimsName]));
+  return session;
+}
+
+test.for(['Ms Lind', 'MS. LIND', 'Мs Lіnd', 'Ms\u200b L1nd\u3164', 'Ｍs Línd', 'Ms Lind (teacher)'])(
+  '[WHO2] %s is told from the admin',
+  name => {
+    const naming = new Naming(inClass(name, 1));
+    expect(naming.label(device(1))).toBe('Ms Lind (admin)');
+    expect(naming.label(device(2)).slice(name.length)).toMatch(/^ \(\w{4}, earlier Kim\)$/);
+  },
+);
+
+test('[WHO2] different names stay different, and a name cannot bring the mark of an admin', () => {
+  const names = ['Ana', 'Anna', 'Иван', 'Инна', '王伟', '王芳', 'राम', 'रमा', '🙂', '🌻'];
+  expect(new Set(names.map(skeletonOf)).size).toBe(names.length);
+  expect(new Naming(inClass('Head (admin)', 1)).label(device(2))).toBe('Head (admin) (not an admin)');
+});
+
+test('[WHO2] without a clash, members see earlier names only in a takeover', () => {
+  const member = new Naming(inClass('Noor', 1));
+  expect([member.notes(device(1)), member.notes(device(2))]).toEqual([['Admin'], []]);
+  expect(member.label(device(2), 'Noor', 'takeover')).toBe('Noor (earlier Kim)');
+  expect(new Naming(inClass('Noor', 0)).notes(device(2))).toEqual(['Earlier called Kim']);
+});
+
+test('[WHO9] admins manage the trash, and every writer does where there is none', () => {
+  expect([0, 1, undefined].map(founder => mayManage(inClass('Kim', founder)))).toEqual([true, false, true]);
+});
+
+test('[WHO1] an edit is by its signer, whoever is stored with it', () => {
+  const { ana, bo } = twoDevices();
+  const directory = directoryOf(bo);
+  bo.valuesOf(bo.firstPage).transact(document => {
+    const answer = addAnswer(document, 'Monday');
+    trashNode(document.tree(pollTree), answer, selfOf(ana));
+    setClosed(selfOf(ana), true, directory)(document);
+    expect(deleterOf(document.tree(pollTree), answer, directory)).toBe('Bo');
+    expect(readResult(document, directory).closedBy).toBe('Bo');
+    expect(new Naming(bo).commenter(answer, selfOf(ana))).toBe('Ana (copied here by Bo)');
+  });
+});

@@ -1,0 +1,98 @@
+/** Which edits in the log are a person's own doing (WHO3). docs/protocols/app-documents.md has the paths. */
+import { isGuestId, type DeviceId } from '../../base/ids.ts';
+import { sheetTree } from '../../bookings/booking-sheet.ts';
+import { isAutomatic } from '../../replica/documents/automatic-edits.ts';
+import type { Replica } from '../../replica/replica.ts';
+import type { Batch, Section } from '../../sync/batch.ts';
+import { carriedSection } from '../../sync/locks/carried.ts';
+import { boardTree } from '../model/board.ts';
+import { cardCommentsMap } from '../model/card-comments.ts';
+import { foldersTree } from '../model/folders.ts';
+import { pollTree } from '../model/poll.ts';
+
+export interface LoggedSection extends Section {
+  readonly firstCounter: number;
+  /** Neither automatic nor from before an erasure. */
+  readonly isPersonal: boolean;
+}
+
+export function sectionsOf(batch: Batch, { gate }: Replica): LoggedSection[] {
+  if (batch.body.type !== 'operations') return [];
+  const { sections } = batch.body;
+  let end = batch.body.firstCounter;
+  return sections.map((section, index) => {
+    end += section.counters;
+    const isErased = section.kind === carriedSection || gate?.isErased(batch) === true;
+    return {
+      ...section,
+      firstCounter: end - section.counters,
+      isPersonal: !isErased && !isAutomatic(sections, index),
+    };
+  });
+}
+
+/** What no ordinary edit can undo. */
+export type Irreversible =
+  | 'guest-link'
+  | 'guest-answer'
+  | 'cancelled-booking'
+  | 'booking'
+  | 'tally'
+  | 'comment'
+  | 'file';
+
+const contentKeys = new Set([
+  ...['name', 'order', foldersTree],
+  ...['comments', 'versions'],
+  ...[boardTree, 'tags', 'people', cardCommentsMap],
+  ...[pollTree, 'by', 'several', 'description', 'closed', 'winner'],
+  ...[sheetTree, 'limit', 'offlineSignUp'],
+]);
+const entryFields = new Set(['kind', 'title', 'folder', 'removed', 'purged']);
+
+/**
+ * What it means if one of a person's `devices` writes at this path. Undefined for all that devices write by
+ * themselves, such as guests' answers and the group's decisions. So these need no marker, in any version.
+ */
+export function meaningOf(
+  path: readonly string[],
+  devices: readonly DeviceId[],
+): 'content' | Irreversible | undefined {
+  const [top = '', key = '', field = ''] = path;
+  switch (top) {
+    case 'documents':
+      return entryFields.has(field) ? 'content' : undefined;
+    case 'ballots':
+    case 'replies':
+      return isGuestId(key) ? undefined : 'content';
+    case 'guestLinks':
+      return field === 'ended' ? 'guest-link' : undefined;
+    case 'guests':
+      return field.endsWith('removed') ? 'guest-answer' : undefined;
+    case 'counts':
+      return 'tally';
+    case 'wishes':
+      if (!devices.some(device => key.startsWith(device)))
+        return field === 'release' && !isGuestId(key.slice(0, 32)) ? 'cancelled-booking' : undefined;
+      if (field === 'withdrawn') return 'cancelled-booking';
+      return field === 'who' ? 'booking' : undefined;
+    // In a sheet, a map of this name holds the group's answers.
+    case pollTree:
+      return path.length === 1 ? 'content' : undefined;
+    // In the list of files.
+    case 'deleted':
+      return 'content';
+    default:
+      return contentKeys.has(top) ? 'content' : undefined;
+  }
+}
+
+/** Values of a tree node that describe its deletion, or copy its note. */
+export const derivedNodeKeys: ReadonlySet<string> = new Set([
+  'by',
+  'was',
+  'deleter',
+  'from',
+  'wasMoved',
+  'note',
+]);

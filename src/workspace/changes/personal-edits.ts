@@ -46,7 +46,7 @@ const contentKeys = new Set([
   ...['comments', 'versions'],
   ...[boardTree, 'tags', 'people', cardCommentsMap],
   ...[pollTree, 'by', 'several', 'description', 'closed', 'winner'],
-  ...[sheetTree, 'limit', 'offlineSignUp'],
+  ...[sheetTree, 'limit', 'offlineSignUp', 'question', 'signUpClosed'],
 ]);
 const entryFields = new Set(['kind', 'title', 'folder', 'removed', 'purged']);
 

@@ -58,12 +58,14 @@ function place(items: readonly ListItem[], survivors: ReadonlyMap<number, ListIt
 /** The first part of an old list has its start. A part below a new paragraph counts on, and any other begins with 1. */
 function startOf(first: Placed, all: readonly Placed[]): number | undefined {
   const old = first.list.find(one => one.old?.marks.number !== undefined)?.old;
-  if (old === undefined) return first.item.marks.number;
+  const { previous, line, marks } = first.item;
+  // An item that has moved directly below another kind of list brings a number that no longer counts.
+  if (old === undefined) return previous?.to === line.from - 1 ? 1 : marks.number;
   const above = all
     .slice(0, all.indexOf(first))
     .findLast(one => one.old?.list === old.list && one.item.marks.number !== undefined);
   if (above === undefined) return old.list.start;
-  return first.parent || first.item.previous ? 1 : old.list.start + above.list.length;
+  return first.parent || previous ? 1 : old.list.start + above.list.length;
 }
 
 /**

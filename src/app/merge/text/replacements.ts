@@ -64,6 +64,9 @@ function sidesOf(letters: readonly Char[]): Side[] {
     }));
 }
 
+/** Devices delete each other's copies of such a character, which corrects nothing. */
+const isRestored = ({ insertedBy }: Char): boolean => insertedBy !== undefined && isUndo(insertedBy);
+
 const typoLifeMsMax = 3000;
 
 /** Its author alone took it back at once, or moved it. Nobody built on it, unless it is a digit of a number. */
@@ -242,7 +245,9 @@ export function replacementsIn(
           corrections.add(char);
     const value = letters.filter(char => !isNew(char) || corrections.has(char));
     const isCorrected = views.some(
-      view => view.some(char => corrections.has(char)) && old.some(char => !view.includes(char)),
+      view =>
+        view.some(char => corrections.has(char)) &&
+        old.some(char => !view.includes(char) && !isRestored(char)),
     );
     if (isCorrected && isGarbled(value, base, sides)) return replacementOf(letters, value, base, sides);
     for (const own of areRivals ? typed : []) {

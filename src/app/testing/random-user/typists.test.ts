@@ -20,6 +20,9 @@ else {
   test('the same holds for 20 more seeds, and lists keep their shape', { tags: 'rest' }, () =>
     expectSeeds(range(2, 20)),
   );
+  test('the same holds for seeds that once failed', { tags: 'rest' }, () =>
+    expectSeeds([2272, 2297, 2395, 2425]),
+  );
   test.for(range(0, 5))('the same holds for hundred number %i of 500 seeds', { tags: 'slow' }, hundred =>
     expectSeeds(range(1001 + 100 * hundred, 100)),
   );

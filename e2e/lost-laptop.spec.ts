@@ -32,7 +32,7 @@ test('the phone that is the same person frees Monday, and the sheet says so @res
   const all = await bookers(browser, server.url, ['Fay', 'Ana', 'Ana'], { voters: 3, slots: ['Monday'] });
   const [fay, laptop, phone] = all as [Booker, Booker, Booker];
   await laptop.book('Monday');
-  await expect(phone.bookable('Monday').locator('.owner')).toHaveText(/Ana$/);
+  await expect(phone.bookable('Monday').locator('.owner')).toHaveText(/Ana \(\w{4}\)$/);
 
   await sayTheSame(phone, laptop);
   await expect(people(fay).getByText('Another device')).toBeVisible();
@@ -173,7 +173,7 @@ test(
       const [laptop, phone] = [await open(link, 'Ana'), await open(link, 'Ana')];
       for (const one of [laptop, phone]) await one.go('Court');
       await laptop.book('Monday');
-      await expect(fay.bookable('Monday').locator('.owner')).toHaveText(/Ana$/);
+      await expect(fay.bookable('Monday').locator('.owner')).toHaveText(/Ana \(\w{4}\)$/);
       await sayTheSame(phone, laptop);
       await laptop.page.context().close();
       await phone.page.getByRole('button', { name: 'Cancel: Monday' }).click();

@@ -71,15 +71,17 @@ async function undone(
   return once;
 }
 
+// If theirs had lost, it is not in the text, and stays in Review.
 test('[WHO5] a value that had lost to theirs takes its place', async () => {
   for (const [bos, anas] of [
     ['150', '180'],
     ['220', '125'],
     ['125', '220'],
   ] as const)
-    expect(await undone('Pay 120 now', replace('120', bos), replace('120', anas), 'meanwhile')).toBe(
+    expect(await undone('Pay 120 now', replace('120', bos), replace('120', anas), 'meanwhile')).toBeOneOf([
       `Pay ${anas} now`,
-    );
+      `Pay ${anas} / ${bos} now`,
+    ]);
 });
 
 test('[WHO5] what others wrote on a defaced page keeps its own line', { tags: 'rest' }, async () => {

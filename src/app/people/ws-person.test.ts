@@ -70,7 +70,7 @@ test(
     (people().getByRole('button', { name: 'Ana: more' }).element() as HTMLElement).focus();
     await userEvent.keyboard('{Enter}');
     await expect.element(page.getByRole('menuitem', { name: 'This is my other device…' })).toBeVisible();
-    await userEvent.keyboard('{Enter}');
+    await userEvent.keyboard('{ArrowDown}{Enter}');
     const dialog = page.getByRole('dialog', { name: 'Is Ana’s device yours, too?' });
     await expect
       .element(dialog)
@@ -91,7 +91,9 @@ test('what another device asks stands at the edge until it is answered', async (
   persons.asker = device(2);
   await open();
   const asked = page.getByRole('region', { name: 'Is this you, too?' });
-  await expect.element(asked).toHaveTextContent('Bo asks from another device: Are you the same person?');
+  await expect
+    .element(asked)
+    .toHaveTextContent('Bo (0000) asks from another device: Are you the same person?');
   await asked.getByRole('button', { name: 'Add it to my devices' }).click();
   await expect.element(asked).not.toBeInTheDocument();
   expect(persons.said).toEqual(['yes']);

@@ -106,7 +106,7 @@ export class TreeReplay {
       if (live.get(id, 'isPool') === true) continue;
       if (isDropped(id)) {
         // One that is in the trash again is deleted once more, or a second undo would take the edits below for use.
-        if (!isCreated || isRevived(id) || !(live.spotOf(id)?.parent === 'trash' || tree.isDeleted(id)))
+        if (!isCreated || live.spotOf(id)?.parent !== 'trash')
           steps.push(
             step(
               'item-deleted',

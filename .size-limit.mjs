@@ -35,8 +35,8 @@ async function ofExport(library, name, kB) {
 }
 
 export default [
-  ofApp('first editable page', firstPage, 345),
-  ofApp('offline copy', offlineCopy, 1660),
+  ofApp('first editable page', firstPage, 348),
+  ofApp('offline copy', offlineCopy, 1690),
   ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 260),
   ofApp('Lab', lab, 1470),
   ofApp('guest page', guestPageOf('dist'), 80),

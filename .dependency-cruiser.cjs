@@ -477,7 +477,7 @@ module.exports = {
           'crdt',
           'net/webrtc',
           'storage/indexeddb',
-          'space/(runtime|services|tab|web|locks|recovery|backup|reading|codemirror|files|tables|pages)',
+          'space/(runtime|services|tab|web|locks|recovery|backup|reading|codemirror|files|tables|pages|persons)',
         ),
         src('ui', 'bookings', 'guests', 'push', 'workspace/(changes|model|export|text)'),
         '^package\\.json$',

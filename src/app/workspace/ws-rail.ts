@@ -4,7 +4,6 @@ import { customElement, property, query, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { DocumentId } from '../../base/ids.ts';
-import { requestPrint } from '../documents/print-request.ts';
 import { commands, type CommandActions, type CommandId } from './commands.ts';
 import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
 import { RailTrash } from './rail-trash.ts';
@@ -169,7 +168,10 @@ export class WsRail extends LitElement {
     const { session } = this;
     return {
       ...this.actions(document),
-      print: session && document && (() => requestPrint(this, { session, document })),
+      print:
+        session &&
+        document &&
+        (() => void load.tools().then(() => tell(this, 'print-asked', { session, document }))),
     };
   }
 

@@ -1,7 +1,7 @@
 /** A member books or answers for somebody else, who becomes a guest without a key (GUEST21). It needs no link. */
 import { toHex } from '../../base/bytes.ts';
 import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';
-import type { Bookable } from '../../bookings/booking-sheet.ts';
+import { withdrawWish, type Bookable } from '../../bookings/booking-sheet.ts';
 import { isSameName, parseAnswer, type GuestAnswer } from '../answer.ts';
 import { encodeReplies } from '../question-replies.ts';
 import { wishNameOf } from './guest-requests.ts';
@@ -48,7 +48,16 @@ export function bookFor(
   const request = { item: itemOf(slot).id, place, since: 1 };
   const id = enter(target, entry, { requests: [request], replies: encodeReplies(new Map([[1, reply]])) });
   const wish = id && wishNameOf({ id }, request);
-  return wish && target.document.map('wishes').has(wish) ? wish : undefined;
+  const wishes = target.document.map('wishes');
+  if (wish === undefined || !wishes.has(wish)) return undefined;
+  target.transact(() => wishes.map(wish).set('bookedFor', true));
+  return wish;
+}
+
+/** Writers also withdraw guests' wishes by themselves. This mark, like `bookedFor`, shows in the log that a person did. */
+export function cancelFor(document: Answerable['document'], wish: string): void {
+  withdrawWish(document, wish);
+  document.map('wishes').map(wish).set('cancelledFor', true);
 }
 
 /** A guest with a key is never found by name (GUEST14). */

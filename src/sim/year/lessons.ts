@@ -88,7 +88,9 @@ class Lessons {
   }
   get #chosenDevices(): Member[] {
     const chosen = this.#chosen;
-    return this.#members.filter(({ name }) => chosen === 'majority' || name[0] === chosen.name[0]);
+    return this.#members.filter(
+      ({ name }) => chosen === 'majority' || name.startsWith(chosen.name.slice(0, 2)),
+    );
   }
 
   async run({ hasPhone, steps }: LessonsPlan): Promise<void> {

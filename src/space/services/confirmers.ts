@@ -78,7 +78,7 @@ export class ConfirmerService implements Service {
     group.setSoleVoter(choice === 'majority' ? undefined : { chosen: this.#devicesOf(choice), own });
     const isLeading = this.#choice !== undefined && group.member?.status().role === 'leader';
     if (isLeading && !hasFollowed(document, deviceId))
-      this.#catalogue.transact(catalogue => markFollowed(catalogue, deviceId));
+      replica.automatically(() => this.#catalogue.transact(catalogue => markFollowed(catalogue, deviceId)));
     if (choice !== 'majority' && document.root.has('persons'))
       void jobs.attempt('reading whose devices are whose', async () => {
         if (await this.#persons.read(group.view().founderKey, gate?.access.writers, locks.keptPersons))

@@ -72,6 +72,8 @@ export function meaningOf(
     case 'counts':
       return 'tally';
     case 'wishes':
+      if (field === 'bookedFor') return 'booking';
+      if (field === 'cancelledFor') return 'cancelled-booking';
       if (!devices.some(device => key.startsWith(device)))
         return field === 'release' && !isGuestId(key.slice(0, 32)) ? 'cancelled-booking' : undefined;
       if (field === 'withdrawn') return 'cancelled-booking';

@@ -1,8 +1,7 @@
 /** *Book for someone…*, for a person who has phoned, and cancelling that again. */
 import { html, nothing } from 'lit';
-import { withdrawWish } from '../../../bookings/booking-sheet.ts';
 import { guestOf } from '../../../guests/members/guest-requests.ts';
-import { bookFor } from '../../../guests/members/on-behalf.ts';
+import { bookFor, cancelFor } from '../../../guests/members/on-behalf.ts';
 import { ask, askFor } from '../../../ui/ask.ts';
 import { tell } from '../../../ui/tell.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
@@ -51,7 +50,7 @@ async function bookForSomeone(
   const cancelling =
     (wish: string): Edit =>
     document => {
-      withdrawWish(document, wish);
+      cancelFor(document, wish);
       return booking;
     };
   editing.apply(booking);
@@ -62,7 +61,7 @@ export function forSomeoneItems(host: HTMLElement, editing: Editing, line: Line,
   const { session, values } = editing;
   const cancel = async (wish: string, name: string): Promise<void> => {
     if (await ask({ ...words.forSomeone.cancelQuestion(name), text: shownTitle(bookable) }))
-      values.transact(document => withdrawWish(document, wish));
+      values.transact(document => cancelFor(document, wish));
   };
   return [
     {

@@ -4,12 +4,13 @@ import type { Document } from '../../../crdt/document/document.ts';
 import { replyOf } from '../../../guests/members/guest-requests.ts';
 import { plainName } from '../../../guests/members/records.ts';
 import { saveFile } from '../../../ui/save-file.ts';
+import { tell } from '../../../ui/tell.ts';
 import { wallTime, type TimeSpan } from '../../../ui/time-span.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import type { Table } from '../../../workspace/export/tables.ts';
 import { reportUnloaded } from '../dates/dates.ts';
 import type { Editing } from '../editing.ts';
-import { requestPrint } from '../print-request.ts';
+import type {} from '../print-request.ts';
 import { words } from './words.ts';
 
 /** Date, start and end, in the slot's own zone. An end on another day has its date. */
@@ -47,7 +48,8 @@ export function listItems(host: HTMLElement, editing: Editing, sheet: BookingShe
   const shown = editing.title().read() || words.calendar.untitled;
   const print = (pagesBy: 'name' | 'day'): MenuItem => ({
     label: words.lists.print[pagesBy],
-    run: () => requestPrint(host, { session, document: { documentId, kind: 'bookings', shown }, pagesBy }),
+    run: () =>
+      tell(host, 'print-asked', { session, document: { documentId, kind: 'bookings', shown }, pagesBy }),
   });
   const download = (): void =>
     void import('../../../workspace/export/csv.ts').then(

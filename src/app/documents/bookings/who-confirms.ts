@@ -5,6 +5,7 @@ import { listed } from '../../../bookings/booking-words.ts';
 import type { ConfirmerChoice, Confirmers } from '../../../bookings/who-confirms.ts';
 import { askFor } from '../../../ui/ask.ts';
 import { directoryOf } from '../../people/directory.ts';
+import { adminsOf } from '../../session/naming.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { words } from './words.ts';
 
@@ -14,10 +15,7 @@ const isAlwaysOn = (session: SpaceSession, device: DeviceId): boolean =>
 export const confirmersOf = (session: SpaceSession): Confirmers | undefined =>
   session.group.confirmers?.status(device => isAlwaysOn(session, device));
 
-export function isAdmin({ runtime, deviceId }: SpaceSession): boolean {
-  const state = runtime?.locks.state;
-  return state?.isFounder === true || state?.admins?.includes(deviceId) === true;
-}
+export const isAdmin = (session: SpaceSession): boolean => adminsOf(session).includes(session.deviceId);
 
 export const isOwnChoice = ({ group }: SpaceSession, choice: ConfirmerChoice | undefined): boolean =>
   group.ours.some(device => device === choice);
@@ -50,6 +48,7 @@ export async function askWhoConfirms(session: SpaceSession): Promise<void> {
   const person = choice === undefined || choice === 'majority' ? session.deviceId : choice;
   const people = directory
     .everyone()
+    .map(one => directory.resolve(one))
     .filter(({ deviceId }) => directory.devicesOf(deviceId).some(one => !removed.includes(one)));
   const option = (value: string, isChosen: boolean, { label, help }: { label: string; help: string }) =>
     html`<label class="tick whole">

@@ -36,7 +36,7 @@ async function ofExport(library, name, kB) {
 
 export default [
   ofApp('first editable page', firstPage, 348),
-  ofApp('offline copy', offlineCopy, 1690),
+  ofApp('offline copy', offlineCopy, 1700),
   ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 260),
   ofApp('Lab', lab, 1470),
   ofApp('guest page', guestPageOf('dist'), 80),

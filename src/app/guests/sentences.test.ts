@@ -41,6 +41,7 @@ const poll: PollContent = {
   people: [],
 };
 const closed = { ...poll, isClosed: true };
+const withMembers = { receipts: { members: { revision: 0 } } };
 
 class Scene {
   failure: MailboxFailure | undefined;
@@ -114,12 +115,16 @@ const plain = [
   'moved',
   'gone',
   'calendar',
+  'asked',
+  'signUpClosed',
 ] as const;
 const sentences = {
   ...en.link,
   ...Object.fromEntries(Object.entries(en.states).map(([name, parts]) => [name, parts.join(' ')])),
   ...Object.fromEntries(plain.map(name => [name, en[name]])),
-  free: en.free(1, 1),
+  free: en.free(2, 2),
+  ...en.forecast,
+  single: en.free(1, 1),
   waiting: en.waiting(1),
   queued: en.queued(1),
   limit: en.limit(1),
@@ -148,17 +153,22 @@ const states: [name: string, says: string, ...steps: ((scene: Scene) => Promise<
   ['closed, and passed over', 'closed uncounted', s => s.voted(), s => s.publish(closed, undefined, { read: [s.guest.person.sent!.part.slice(0, 5)] })],
   ['closed while the form was open', 'closed uncounted', s => s.publish(closed), s => s.guest.reply('Pia', {})],
   ['a date is chosen', 'calendar chosen closed', s => s.publish({ ...closed, items: [{ ...choice, isChosen: true }] })],
-  ['an untouched sheet', 'free', s => s.publish(sheet)],
-  ['asked', 'sent', s => s.publish(sheet), s => s.guest.book('Pia', item.id)],
-  ['another has asked', 'queued waiting', s => s.publish(sheet), s => s.browser().book('Quin', item.id), s => s.guest.refresh()],
-  ['undecided', 'received', s => s.decided({ state: 'received' }, sheet)],
+  ['an untouched sheet', '', s => s.publish(sheet)],
+  ['two places', 'free', s => s.publish({ ...sheet, items: [{ ...slot, places: 2, free: 2 }] })],
+  ['sign-up is closed', 'asked sent signUpClosed', s => s.publish(sheet), s => s.guest.book('Pia', item.id), s => s.publish({ ...sheet, isClosed: true })],
+  ['asked first', 'asked first', s => s.publish(sheet, undefined, withMembers), s => s.guest.book('Pia', item.id)],
+  ['asked second', 'asked contested waiting', s => s.publish(sheet, undefined, withMembers), s => s.browser().book('Quin', item.id), s => s.guest.book('Pia', item.id)],
+  ['another has asked for a row', 'asked queued waiting', s => s.publish({ ...sheet, items: [{ ...slot, takenSeats: [] }] }), s => s.browser().book('Quin', item.id), s => s.guest.refresh()],
+  ['asked, in a view of 1.2', 'asked sent', s => s.publish(sheet), s => s.guest.book('Pia', item.id)],
+  ['another has asked', 'asked waiting', s => s.publish(sheet), s => s.browser().book('Quin', item.id), s => s.guest.refresh()],
+  ['undecided', 'asked received', s => s.decided({ state: 'received' }, sheet)],
   ['confirmed', 'calendar confirmed', s => s.decided({})],
   ['beaten', 'taken', s => s.decided({ state: 'taken' })],
   ['never asked for', 'refused', s => s.decided({ state: 'refused' })],
   ['released', 'cancelled', s => s.decided({ state: 'cancelled' })],
   ['given twice', 'conflict', s => s.decided({ state: 'conflict' })],
   ['given up', 'cancelling', s => s.decided({}), s => s.guest.cancel('Pia', s.guest.requests[0]!)],
-  ['at the limit', 'limit received', s => s.decided({ state: 'received' }, { ...sheet, limit: 1 })],
+  ['at the limit', 'asked limit received', s => s.decided({ state: 'received' }, { ...sheet, limit: 1 })],
   ['its slot was renamed', 'calendar confirmed renamed', s => s.decided({ was: 'Cakes' })],
   ['its slot was moved', 'calendar confirmed moved', s => s.decided({ item: 'aaaaaaaaaabbbbbb' })],
   ['its slot was deleted', 'deleted nothing', s => s.decided({ was: 'Cakes' }, { ...sheet, items: [] })],

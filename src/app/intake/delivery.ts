@@ -16,7 +16,7 @@ import type { Document } from '../../crdt/document/document.ts';
 import { examples } from '../documents/examples.ts';
 import { addFolder, foldersTree, moveInto, rowsOf } from '../../workspace/model/folders.ts';
 import { fitContent } from '../documents/list-limits.ts';
-import { addAnswerItems, addSlotItems } from '../documents/slot-table/writer.ts';
+import { addListTo } from '../documents/add-list.ts';
 import type { Layout, Rows } from '../documents/table-layout.ts';
 import type { TablePreview, TableReader } from '../documents/table-reader.ts';
 import { readerFor } from '../documents/table-readers.ts';
@@ -29,7 +29,7 @@ import { FileFailure } from '../../space/files/failure.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { TakenFile } from '../session/storage-session.ts';
-import { addCards, pause, writeContent, writePage } from '../documents/document-writer.ts';
+import { pause, writeContent, writePage } from '../documents/document-writer.ts';
 import { extensionOf } from '../documents/file-names.ts';
 import type {
   Brought,
@@ -323,9 +323,7 @@ export class Delivery {
     if (into !== undefined && content.kind === 'list') {
       try {
         const target = { session, documentId: into.documentId };
-        if (into.kind === 'bookings') cuts.push(...(await addSlotItems(target, items, progress)));
-        else if (into.kind === 'poll') cuts.push(...(await addAnswerItems(target, items, progress)));
-        else await addCards(session.valuesOf(into.documentId), items, undefined, progress);
+        cuts.push(...(await addListTo(target, into.kind, items, progress)));
       } finally {
         this.#became.push({ ...into, title: '', path, flaws: flawsWith(cuts), added: done });
       }

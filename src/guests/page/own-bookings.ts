@@ -64,7 +64,7 @@ export function ownBookings(
       </div>
     </li>`;
   };
-  const people = client.people
+  const people = [...new Set([...client.people, client.person])]
     .filter(person => shownOf(person).length > 0)
     .sort((a, b) => Number(b.requests.some(isChanged)) - Number(a.requests.some(isChanged)));
   if (people.length === 0) return nothing;

@@ -5,6 +5,7 @@ import { placesMax, type BookingSheet } from '../../../bookings/booking-sheet.ts
 import { decidingWords, wouldCopyHelp, type DecidingWords } from '../../../bookings/booking-words.ts';
 import { askFor } from '../../../ui/ask.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
+import { words as confirmerWords } from '../../people/confirmer-words.ts';
 import { nameOfDevice } from '../../people/device-name.ts';
 import { needsLink } from '../../session/devices.ts';
 import { settingsHref } from '../../session/route.ts';
@@ -17,7 +18,13 @@ import { listItems } from './lists.ts';
 import { offlineSignUpItem } from './offline-sign-up.ts';
 import { signUpItems } from './sign-up.ts';
 import { awaySinceMs, quietSinceMs, takeOverFrom, takeOverNow, takeOverRestored } from './take-over.ts';
-import { askWhoConfirms, confirmersOf, isAdmin, isOwnChoice, whoConfirmsButton } from './who-confirms.ts';
+import {
+  askWhoConfirms,
+  confirmersOf,
+  isAdmin,
+  isOwnChoice,
+  whoConfirmsButton,
+} from '../../people/who-confirms.ts';
 import { words } from './words.ts';
 import { throughMailbox } from './through-mailbox.ts';
 
@@ -91,7 +98,7 @@ export const optionsOf = (
         ...signUpItems(editing),
         { label: words.limit.menu, run: () => void askLimit(editing) },
         offlineSignUpItem(editing),
-        { label: words.confirmers.open, run: () => void askWhoConfirms(editing.session) },
+        { label: confirmerWords.open, run: () => void askWhoConfirms(editing.session) },
       ]
     : []),
   ...listItems(host, editing, sheet),

@@ -51,7 +51,7 @@ import { base, hues } from '../../../ui/base.styles.ts';
 import { tell } from '../../../ui/tell.ts';
 import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { documentStyles } from '../../../ui/document.styles.ts';
-import { pendingLine } from './who-confirms.ts';
+import { pendingLine } from '../../people/who-confirms.ts';
 import { words } from './words.ts';
 import { styles } from './ws-bookings.styles.ts';
 import { selfOf } from '../../people/directory.ts';

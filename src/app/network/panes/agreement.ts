@@ -1,7 +1,7 @@
 /** The role of each tab in the group that decides, as the tab last reported it. */
 import { css, html, type TemplateResult } from 'lit';
 import { nameOf } from '../../../ui/names.ts';
-import { pendingLine, whoConfirmsButton } from '../../documents/bookings/who-confirms.ts';
+import { pendingLine, whoConfirmsButton } from '../../people/who-confirms.ts';
 import { groupSentence, roleWords } from '../network-words.ts';
 import { leaderOf } from './leads.ts';
 import { peersOf, profileOf, type Pane, type Watched } from './pane.ts';

@@ -1,13 +1,13 @@
 /** The setting for who confirms bookings, as a sheet and the network view show it. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { DeviceId } from '../../../base/ids.ts';
-import { listed } from '../../../bookings/booking-words.ts';
-import type { ConfirmerChoice, Confirmers } from '../../../bookings/who-confirms.ts';
-import { askFor } from '../../../ui/ask.ts';
-import { directoryOf } from '../../people/directory.ts';
-import { adminsOf } from '../../session/naming.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
-import { words } from './words.ts';
+import type { DeviceId } from '../../base/ids.ts';
+import { listed } from '../../bookings/booking-words.ts';
+import type { ConfirmerChoice, Confirmers } from '../../bookings/who-confirms.ts';
+import { askFor } from '../../ui/ask.ts';
+import { directoryOf } from './directory.ts';
+import { adminsOf } from '../session/naming.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { words } from './confirmer-words.ts';
 
 const isAlwaysOn = (session: SpaceSession, device: DeviceId): boolean =>
   session.named().names.get(device)?.isAlwaysOn === true;
@@ -25,10 +25,10 @@ function pendingSentence(session: SpaceSession, { choice, voters, pending }: Con
   const directory = directoryOf(session);
   const nameOf = (deviceId: DeviceId) => directory.resolve({ deviceId, name: words.someone, colour: 1 }).name;
   const now = listed([...new Set(voters.map(nameOf))]) || words.someone;
-  if (choice === 'majority') return words.confirmers.pendingMajority[pending](now);
+  if (choice === 'majority') return words.pendingMajority[pending](now);
   return voters.every(voter => directory.isSame(voter, choice))
-    ? words.confirmers.pendingUpdate(now)
-    : words.confirmers.pendingPerson[pending](now, nameOf(choice));
+    ? words.pendingUpdate(now)
+    : words.pendingPerson[pending](now, nameOf(choice));
 }
 
 export function pendingLine(session: SpaceSession): TemplateResult | typeof nothing {
@@ -41,7 +41,6 @@ export async function askWhoConfirms(session: SpaceSession): Promise<void> {
   const confirmers = confirmersOf(session);
   if (confirmers === undefined) return;
   const { choice, voters } = confirmers;
-  const said = words.confirmers;
   const mayChange = isAdmin(session) || voters.some(voter => isOwnChoice(session, voter));
   const directory = directoryOf(session);
   const removed = session.lockState()?.removed ?? [];
@@ -58,10 +57,10 @@ export async function askWhoConfirms(session: SpaceSession): Promise<void> {
   const tickPerson = ({ target }: Event): void =>
     (target as HTMLSelectElement).form?.querySelector<HTMLElement>('[value=person]')?.click();
   const form = await askFor(
-    mayChange ? said.question : said.readOnly,
-    html`${option('person', choice !== 'majority', said.person)}
+    mayChange ? words.question : words.readOnly,
+    html`${option('person', choice !== 'majority', words.person)}
       <label class="whole">
-        <select name="person" aria-label=${said.who} ?disabled=${!mayChange} @change=${tickPerson}>
+        <select name="person" aria-label=${words.who} ?disabled=${!mayChange} @change=${tickPerson}>
           ${people.map(
             ({ deviceId, name }) =>
               html`<option value=${deviceId} ?selected=${directory.isSame(deviceId, person)}>
@@ -70,7 +69,7 @@ export async function askWhoConfirms(session: SpaceSession): Promise<void> {
           )}
         </select>
       </label>
-      ${option('majority', choice === 'majority', said.majority)} ${pendingLine(session)}`,
+      ${option('majority', choice === 'majority', words.majority)} ${pendingLine(session)}`,
   );
   if (form === undefined || !mayChange) return;
   session.group.confirmers?.choose(
@@ -80,5 +79,5 @@ export async function askWhoConfirms(session: SpaceSession): Promise<void> {
 
 export const whoConfirmsButton = (session: SpaceSession): TemplateResult =>
   html`<button type="button" class="button" @click=${() => void askWhoConfirms(session)}>
-    ${words.confirmers.open}
+    ${words.open}
   </button>`;

@@ -484,7 +484,8 @@ for (const commit of ['a7ae960a', 'faf9f73f'])
       await comesToSay(pia, 'Add to calendar');
       const askedMs = performance.now();
       await button(pia, /^Book: Cakes/).tap();
-      await expect(pia.getByText('The place is yours')).toHaveCount(2);
+      await button(pia, 'Book anyway').tap();
+      await expect(pia.getByRole('region').getByText('The place is yours')).toHaveCount(2);
       info.annotations.push({
         type: 'confirmed after ms',
         description: (performance.now() - askedMs).toFixed(0),

@@ -229,6 +229,8 @@ export default defineConfig({
             // So does a guest's first text.
             { name: 'local-mailbox', test: /\/src\/app\/mailbox\/local-mailbox\.ts$/ },
             { name: 'relay', test: /\/src\/app\/runtime\/relay\.ts$/ },
+            // A locked space needs these to open, and must not wait for the group's code.
+            { name: 'persons', test: /\/src\/space\/persons\// },
             { name: 'agreement', test: /\/src\/app\/runtime\/agreement\.ts$/ },
           ],
         },

@@ -300,7 +300,6 @@ module.exports = {
           'sync',
           'workspace',
         ),
-        '^src/ui/time-span\\.ts$',
         '^signaling-server/',
       ],
       'A whole space is simulated with the runtime and the mailbox host that ship.',
@@ -375,12 +374,17 @@ module.exports = {
       severity: 'error',
       from: { path: '^src/space/codemirror', pathNot: [TEST] },
       to: {
-        pathNot: [src('base', 'crdt', 'replica', 'space'), '^src/ui/(hues|names)\\.ts$', npm('@codemirror')],
+        pathNot: [src('base', 'crdt', 'replica', 'space'), npm('@codemirror')],
       },
     },
     mayImport(
       'ui',
-      [src('base'), '^src/(crdt|replica)/', LIT, npm('(qr|@fontsource-variable)')],
+      [
+        src('base'),
+        src('crdt', 'replica', 'bookings'),
+        LIT,
+        npm('(qr|intl-messageformat|@formatjs|@fontsource-variable)'),
+      ],
       'Styles, controls and wording that the app and the Lab share. It lies below both.',
     ),
     {
@@ -388,18 +392,38 @@ module.exports = {
       comment: 'Shared UI describes the state of a space and never runs one.',
       severity: 'error',
       from: { path: '^src/ui/', pathNot: [TEST] },
-      to: { path: src('crdt', 'replica'), dependencyTypesNot: ['type-only'] },
+      to: { path: src('crdt', 'replica', 'bookings'), dependencyTypesNot: ['type-only'] },
     },
+    {
+      name: 'models-know-no-language',
+      comment: 'What is stored, exported or returned to a program must not depend on the language of a page.',
+      severity: 'error',
+      from: { path: [src('bookings', 'space', 'workspace', 'guests')], pathNot: [TEST, src('guests/page')] },
+      to: { path: src('ui') },
+    },
+    {
+      name: 'messages-are-in-words-files',
+      comment: 'Only words files are extracted and compiled (scripts/messages/extract.ts).',
+      severity: 'error',
+      from: { pathNot: [TEST, '[/-]words\\.ts$'] },
+      to: { path: '^src/ui/messages\\.ts$', dependencyTypesNot: ['type-only'] },
+    },
+    onlyIn(
+      '^src/ui/(format|messages)\\.ts$',
+      '^src/ui/intl-cache\\.ts$',
+      'format-uses-intl',
+      'One module formats dates, times, numbers and lists.',
+    ),
     mayImport(
       'bookings',
-      [src('base', 'crdt', 'replica', 'ui')],
+      [src('base', 'crdt', 'replica')],
       'The rules of booking sheets, without screens: the app and the Lab run the same ones.',
     ),
     mayImport(
       'workspace',
       [
         src('base', 'crdt', 'replica', 'space', 'bookings'),
-        '^src/(ui/(values|time-span)|sync/crypto|net/webrtc/ed25519)\\.ts$',
+        '^src/(sync/crypto|net/webrtc/ed25519)\\.ts$',
         npm('(@types/)?papaparse'),
         npm('@lezer'),
       ],
@@ -408,10 +432,7 @@ module.exports = {
     ),
     mayImport(
       'workspace/changes',
-      [
-        src('base', 'bookings', 'clocks', 'crdt', 'replica', 'space', 'sync', 'workspace/model'),
-        '^src/ui/values\\.ts$',
-      ],
+      [src('base', 'bookings', 'clocks', 'crdt', 'replica', 'space', 'sync', 'workspace/model')],
       'Listing and undoing a person’s changes reads the batches of the log.',
     ),
     mayImport(
@@ -430,7 +451,7 @@ module.exports = {
       'guests/members',
       [
         src('base', 'bookings', 'clocks', 'crdt', 'mailbox', 'replica', 'space', 'sync', 'workspace/model'),
-        '^src/(guests/[^/]+|ui/(values|time-span))\\.ts$',
+        '^src/guests/[^/]+\\.ts$',
       ],
       'Members serve guests without screens: in a tab, in an always-on copy and in the simulator.',
     ),
@@ -512,7 +533,7 @@ module.exports = {
         // What the app does for bookings, and what it tells people: the Lab has no words of its own for that.
         src('experiment', 'bookings'),
         src('replication', 'gossip', 'consistency'),
-        '^src/(ui/pill-words|loom/timeline)\\.ts$',
+        '^src/(ui/(pill-words|booking-words|format)|loom/timeline)\\.ts$',
       ],
       'The Lab runs the production code on the simulator.',
       { pathNot: [TEST, '^src/lab/page/'] },

@@ -30,6 +30,8 @@ export default defineConfig({
   reporter: 'line',
   use: {
     browserName: 'chromium',
+    // Tests read 24-hour times. e2e/languages.spec.ts has the other locales.
+    locale: 'en-GB',
     // Every context is a new browser, and would install the whole app once more: a quarter of what opening a page costs. Specs about
     // the app as it is installed allow it.
     serviceWorkers: 'block',

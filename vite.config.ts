@@ -9,6 +9,7 @@ import { chunkRetry } from './scripts/build/chunk-retry.ts';
 import { guestPageBeside } from './scripts/build/guest-page.ts';
 import { guide } from './scripts/build/guide.ts';
 import { hashesOfCurvesApart } from './scripts/build/hashes-of-curves-apart.mjs';
+import { compiledMessages } from './scripts/build/messages.ts';
 import { serviceWorker } from './scripts/build/service-worker.ts';
 import { slimMammoth } from './scripts/build/slim-mammoth.ts';
 import { slimSimplePeer } from './scripts/build/slim-simple-peer.mjs';
@@ -245,6 +246,7 @@ export default defineConfig({
   worker: { format: 'es', plugins: () => [slimMammoth()] },
   plugins: [
     ...pagePlugins,
+    compiledMessages('app'),
     plainTemplates,
     shellBesideEntry,
     preloadsWhenCached,

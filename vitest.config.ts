@@ -177,6 +177,8 @@ export default defineConfig({
             '@codemirror/search',
             '@codemirror/state',
             '@codemirror/view',
+            '@formatjs/icu-messageformat-parser',
+            'intl-messageformat',
             '@lezer/common',
             '@lezer/highlight',
             '@lezer/markdown',

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readCalendar } from '../src/app/documents/dates/icalendar.ts';
-import { wallTime } from '../src/ui/time-span.ts';
+import { wallTime } from '../src/base/time-span.ts';
 // Last: it installs an older Temporal globally, whose zone rules end after ten years.
 import ical, { type VEvent } from 'node-ical';
 

@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { build, type Plugin } from 'vite';
 import { runsOnIos16 } from './ios-16.ts';
+import { compiledMessages } from './messages.ts';
 
 /** `plugins`: what every page of ours is built with. */
 export function guestPageBeside(plugins: readonly Plugin[]): Plugin {
@@ -20,7 +21,7 @@ export function guestPageBeside(plugins: readonly Plugin[]): Plugin {
         logLevel: 'warn',
         base: './',
         publicDir: false,
-        plugins: [...plugins, runsOnIos16],
+        plugins: [...plugins, compiledMessages('guest'), runsOnIos16],
         build: {
           outDir,
           emptyOutDir: false,

@@ -6,6 +6,7 @@ import { arrive } from './runtime/arrival.ts';
 import { appRoot } from './session/app-root.ts';
 import { load, preload } from './chunks.ts';
 import { importChunk } from '../ui/import-chunk.ts';
+import { loadLanguage } from '../ui/language.ts';
 
 Object.assign(globalThis, { peerloomImport: importChunk });
 
@@ -18,6 +19,8 @@ async function main(): Promise<void> {
     location.replace(`${appRoot}lab.html#${lab[1] ?? ''}`);
     return;
   }
+  // No chunk that has text may be evaluated before this resolves.
+  const language = loadLanguage();
   const arrival = arrive();
   // In the order in which they are needed. A guest's link takes many round trips after its code has
   // loaded, and the mailbox's text has to be checked and stored. The editor loads meanwhile.
@@ -27,11 +30,13 @@ async function main(): Promise<void> {
       const links = load.links().catch(() => undefined);
       // A browser has six connections, so the first request to the mailbox goes before the other chunks.
       await Promise.race([links, arrival.underWay]);
+      await language;
       preload('mailbox', 'packs', 'editor');
       await links;
       await engine;
     }
   }
+  await language;
   const starting = import('./start.ts');
   if (arrival.type === 'opening') preload('editor');
   const { start } = await starting;

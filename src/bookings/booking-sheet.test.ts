@@ -4,7 +4,7 @@ import type { DeviceId, DocumentId } from '../base/ids.ts';
 import { documentOf, syncAll } from '../crdt/document/shared.testing.ts';
 import type { GroupView } from '../replica/group/view.ts';
 import { awaySinceMs } from '../app/documents/bookings/take-over.ts';
-import { decidingWords, nextWords, wishWords, wouldCopyHelp } from './booking-words.ts';
+import { decidingWords, nextWords, wishWords, wouldCopyHelp } from '../ui/booking-words.ts';
 import {
   addBookable,
   addPlaces,

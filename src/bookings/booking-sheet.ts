@@ -15,8 +15,8 @@ import type { OpId } from '../crdt/context.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { Value } from '../crdt/value.ts';
 import type { WishState } from '../replica/group/client.ts';
-import { byTime, decodeSpan, encodeSpan, type Dated, groupDuplicates } from '../ui/time-span.ts';
-import { cleanTitle, keyOf } from '../ui/values.ts';
+import { byTime, decodeSpan, encodeSpan, type Dated, groupDuplicates } from '../base/time-span.ts';
+import { cleanTitle, keyOf } from '../base/values.ts';
 
 /** Places of one thing: a hall's seats. What is drawn as a button each must stay drawable. */
 export const placesMax = 400;

@@ -3,7 +3,7 @@ import type { DocumentId } from '../base/ids.ts';
 import type { Document } from '../crdt/document/document.ts';
 import { documentOf, syncAll } from '../crdt/document/shared.testing.ts';
 import { Groups, type Tab } from '../replica/group/groups.testing.ts';
-import { datedTitle, encodeSpan, type Dated } from '../ui/time-span.ts';
+import { datedTitle, encodeSpan, type Dated } from '../base/time-span.ts';
 import { addWish, readBookings, sheetTree } from './booking-sheet.ts';
 import { slotEdits } from './dated-slots.ts';
 import { WishDesk } from './wish-desk.ts';

@@ -14,7 +14,7 @@ import { counterMax, storeKeyBytesMax } from '../base/limits.ts';
 import type { OpId } from '../crdt/context.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { GroupClient } from '../replica/group/client.ts';
-import { groupDuplicates, identityOf } from '../ui/time-span.ts';
+import { groupDuplicates, identityOf } from '../base/time-span.ts';
 import {
   largest,
   ownersOf,

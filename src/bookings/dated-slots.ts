@@ -10,8 +10,8 @@
 import { resourcesMax } from '../base/limits.ts';
 import type { OpId } from '../crdt/context.ts';
 import type { Document } from '../crdt/document/document.ts';
-import { datedTitle, encodeSpan, spanText, type Dated } from '../ui/time-span.ts';
-import { cleanTitle, keyOf } from '../ui/values.ts';
+import { datedTitle, encodeSpan, spanText, type Dated } from '../base/time-span.ts';
+import { cleanTitle, keyOf } from '../base/values.ts';
 import { addBookable, placesMax, sheetTree } from './booking-sheet.ts';
 
 /** Series leave this many resources to pools, single slots and tickets. */

@@ -7,7 +7,7 @@ import type { DocumentId } from '../base/ids.ts';
 import { resourcesMax } from '../base/limits.ts';
 import { Bookings } from '../consensus/machine/bookings.ts';
 import { restoreNode, trashNode } from '../workspace/model/edits.ts';
-import type { Dated } from '../ui/time-span.ts';
+import type { Dated } from '../base/time-span.ts';
 import {
   addBookable,
   addWish,

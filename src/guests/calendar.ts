@@ -1,6 +1,6 @@
 /** One event as an iCalendar file (RFC 5545). The app's library for that would be a third of the guests' page. */
 import { calendarSequence } from '../base/calendar-sequence.ts';
-import type { TimeSpan } from '../ui/time-span.ts';
+import type { TimeSpan } from '../base/time-span.ts';
 
 const utc = (ms: number): string => new Date(ms).toISOString().replace(/[-:]|\.\d+/g, '');
 

@@ -9,7 +9,7 @@ import { Member } from '../sim/year/member.ts';
 import type { VirtualWorld } from '../sim/year/world.ts';
 import { dayMs, inClub, keepOnly, visit } from '../space/services/club.testing.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
-import { datedTitle, encodeSpan } from '../ui/time-span.ts';
+import { datedTitle, encodeSpan } from '../base/time-span.ts';
 import { removeDocument } from '../workspace/model/catalogue.ts';
 import { addAnswer, pollTree, readPoll } from '../workspace/model/poll.ts';
 import type { GuestClient } from './client.ts';

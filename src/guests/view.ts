@@ -3,7 +3,7 @@ import { deflateSync, inflateSync } from 'fflate';
 import { concatBytes, utf8 } from '../base/bytes.ts';
 import { mailboxLockBytesMax } from '../base/limits.ts';
 import type { Part } from '../mailbox/messages.ts';
-import type { TimeSpan } from '../ui/time-span.ts';
+import type { TimeSpan } from '../base/time-span.ts';
 import type { GuestRequest } from './answer.ts';
 import { derive, formatVersion, seal, signatureBytes, unseal, type LinkKeys, type Tools } from './keys.ts';
 

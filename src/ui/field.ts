@@ -11,7 +11,7 @@ import { Directive, directive, type ElementPart } from 'lit/directive.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { draftOf, storeDraft } from './drafts.ts';
 import { isLetter } from './letter-key.ts';
-import { titleLengthMax } from './values.ts';
+import { titleLengthMax } from '../base/values.ts';
 
 /** One stretch of typing, from the first keystroke until the person leaves the field. */
 export interface Typing {

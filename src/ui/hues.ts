@@ -19,9 +19,3 @@ export const hueRules: readonly (readonly [selector: string, colour: string])[] 
   `.hue-${String(index + 1)}`,
   `var(--peer-${String(index + 1)})`,
 ]);
-
-/** A peer may claim any number; the app always shows one of the twelve. */
-export function hueClass(colour: number): string {
-  const hue = Number.isInteger(colour) && colour >= 1 && colour <= hueNames.length ? colour : 1;
-  return `hue-${String(hue)}`;
-}

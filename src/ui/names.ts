@@ -1,13 +1,17 @@
 /** What people are called. */
+import { englishName, isNumberedName } from '../base/stored-names.ts';
+import { nameWords } from './name-words.ts';
 
-/** What is shown for a person who has not said a name. Up to 1.1, such a member was stored as "Guest 477". */
-export function nameOf(name: string): string {
-  const trimmed = name.trim();
-  return trimmed === '' ? 'Someone' : trimmed.replace(/^Guest(?= \d{3}$)/, 'Member');
+/** A stored name as it is drawn, with placeholders in the page's language. Never store or compare the result. */
+export function nameOf(stored: string): string {
+  const name = englishName(stored);
+  if (name === 'Someone') return nameWords.someone;
+  if (name === 'Always on') return nameWords.alwaysOn;
+  if (name === 'A guest') return nameWords.aGuest;
+  if (isNumberedName(name)) return nameWords.member(name.slice(-3));
+  const [, guest] = /^(.+) \(guest\)$/.exec(name) ?? [];
+  return guest === undefined ? name : nameWords.guest(guest);
 }
-
-/** Up to 1.1, members were numbered as guests. */
-export const isNumberedName = (name: string): boolean => /^(?:Member|Guest) \d{3}$/.test(name);
 
 /** The first letter of two words and `more` of the second, or the first letters of one word. */
 function lettersOf(name: string, more: number): string {

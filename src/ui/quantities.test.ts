@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { duration } from './quantities.ts';
+import { duration } from './format.ts';
 
 test('durations grow in unit', () => {
   expect([40, 400, 9960, 89_000, 90_000, 3 * 3_600_000, 72 * 3_600_000].map(duration)).toEqual([

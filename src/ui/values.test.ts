@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { cleanName } from '../replica/peers/profile.ts';
 import { initialsOf } from './names.ts';
-import { cleanTitle } from './values.ts';
+import { cleanTitle } from '../base/values.ts';
 
 test.each([
   ['Persian', 'کتاب\u200cها'],

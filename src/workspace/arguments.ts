@@ -1,6 +1,6 @@
 /** Checks what programs pass in. The models would shorten or ignore a bad value without an error. */
-import { decodeSpan, type Dated, type TimeSpan } from '../ui/time-span.ts';
-import { cleanTitle, titleLengthMax } from '../ui/values.ts';
+import { decodeSpan, type Dated, type TimeSpan } from '../base/time-span.ts';
+import { cleanTitle, titleLengthMax } from '../base/values.ts';
 
 /** The state of the space does not allow a call. Nothing was changed. */
 export class WorkspaceError extends Error {

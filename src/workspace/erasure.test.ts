@@ -6,7 +6,7 @@ import { markedInFolder } from '../space/erasure/marked.testing.ts';
 import { soon } from '../space/spaces.testing.ts';
 import { TestNetwork } from '../space/testing.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
-import { keyOf } from '../ui/values.ts';
+import { keyOf } from '../base/values.ts';
 import { openWorkspace } from './index.ts';
 import type { cardFields } from './model/fields.ts';
 import { readReview } from './model/review.ts';

@@ -4,7 +4,7 @@ import { setOfflineSignUp } from '../bookings/held-tickets.ts';
 import type { OpId } from '../crdt/context.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { Space } from '../space/space.ts';
-import { cleanTitle } from '../ui/values.ts';
+import { cleanTitle } from '../base/values.ts';
 import { checkKeys, checkOneOf, checkText, checkTexts, comparableTitle, pick } from './arguments.ts';
 import { WorkspaceContext } from './context.ts';
 import { BoardHandle } from './handles/board.ts';

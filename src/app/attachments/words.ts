@@ -2,7 +2,8 @@
 import type { DeviceId } from '../../base/ids.ts';
 import type { Files, FileStatus, ReleaseOutcome, SpaceFile } from '../../space/files/exports.ts';
 import { FileFailure } from '../../space/files/failure.ts';
-import { bytesOf, countOf, listOf, wholeDuration } from '../../ui/quantities.ts';
+import { bytesOf, listOf, wholeDuration } from '../../ui/format.ts';
+import { countOf } from '../../ui/quantities.ts';
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 

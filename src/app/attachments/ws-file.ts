@@ -5,7 +5,7 @@ import { fileLinkOf } from '../../space/files/address.ts';
 import type { FileStatus, SpaceFile } from '../../space/files/space-file.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { base, tones } from '../../ui/base.styles.ts';
-import { bytesOf } from '../../ui/quantities.ts';
+import { bytesOf } from '../../ui/format.ts';
 import { saveFile } from '../../ui/save-file.ts';
 import type { MenuItem } from '../../ui/ws-menu.ts';
 import '../../ui/ws-menu.ts';

@@ -8,7 +8,7 @@ import { until } from '../../space/until.ts';
 import { showModal } from '../../ui/back.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
-import { whenOf } from '../../ui/when.ts';
+import { whenOf } from '../../ui/format.ts';
 import { applyUndo } from '../../workspace/changes/apply-undo.ts';
 import { listChanges, type ChangeList, type ListedChange } from '../../workspace/changes/list-changes.ts';
 import { isEdit, planUndo, type UndoStep } from '../../workspace/changes/plan-undo.ts';

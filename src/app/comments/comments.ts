@@ -15,7 +15,7 @@ import type { RelativePosition } from '../../crdt/text/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { TextAnchor } from '../session/document-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
-import { cleanTitle, keyOf, textValue } from '../../ui/values.ts';
+import { cleanTitle, keyOf, textValue } from '../../base/values.ts';
 
 /** A comment, in UTF-16 units. */
 export const commentLengthMax = 4000;

@@ -30,7 +30,7 @@ import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { nameOf } from '../../ui/names.ts';
 import { panelStyles } from '../../ui/panel.styles.ts';
-import { whenOf } from '../../ui/when.ts';
+import { whenOf } from '../../ui/format.ts';
 import { keyNames } from '../../ui/keys.ts';
 import { withMentions } from '../../ui/mentions.ts';
 import { words } from './words.ts';

@@ -1,4 +1,4 @@
-import { dayOf } from '../../ui/when.ts';
+import { dayOf } from '../../ui/format.ts';
 import type { RemovedEntry } from '../../workspace/model/catalogue.ts';
 import { namingWords } from '../session/naming-words.ts';
 import { isErasedLog, Naming } from '../session/naming.ts';

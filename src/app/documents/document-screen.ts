@@ -13,7 +13,7 @@ import { draftOf } from '../../ui/drafts.ts';
 import { field } from '../../ui/field.ts';
 import { keepFocus } from '../../ui/keep-focus.ts';
 import { isLetter } from '../../ui/letter-key.ts';
-import { cleanTitle, keyOf } from '../../ui/values.ts';
+import { cleanTitle, keyOf } from '../../base/values.ts';
 import { DirectoryController } from '../people/directory.ts';
 import { isDrawnName } from '../people/first-profile.ts';
 import { nameField } from '../people/name-field.ts';

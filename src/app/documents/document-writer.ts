@@ -20,7 +20,7 @@ import { addComment } from '../../workspace/model/card-comments.ts';
 import { addBookable } from '../../bookings/booking-sheet.ts';
 import type { DocumentKind } from '../../workspace/model/catalogue.ts';
 import { addAnswer, beginPoll, setSeveral } from '../../workspace/model/poll.ts';
-import { keyOf } from '../../ui/values.ts';
+import { keyOf } from '../../base/values.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ValuesSession } from '../session/document-session.ts';
 import type { Content, IncomingCard } from './incoming.ts';

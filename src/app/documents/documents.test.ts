@@ -27,7 +27,7 @@ import { boardAsMarkdown } from '../../workspace/export/board-export.ts';
 import { cleanText, fileNameOf } from './markdown-files.ts';
 import { pollAsMarkdown } from '../../workspace/export/poll-export.ts';
 import { beginPoll, count, readPoll, setSeveral, vote } from '../../workspace/model/poll.ts';
-import { cleanTitle, titleLengthMax } from '../../ui/values.ts';
+import { cleanTitle, titleLengthMax } from '../../base/values.ts';
 import { trashNode } from '../../workspace/model/edits.ts';
 
 const id = (n: number) => n.toString(16).padStart(32, '0') as DocumentId;

@@ -1,5 +1,5 @@
 /** What other screens need of guest links, without loading their code. */
-import { listOf } from '../../ui/quantities.ts';
+import { listOf } from '../../ui/format.ts';
 import { tell } from '../../ui/tell.ts';
 import { quoted } from '../../workspace/model/agreed.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';

@@ -1,6 +1,6 @@
 /** What files become: documents as they are to be written, and what is to be said of the rest. */
 import type { DocumentId } from '../../base/ids.ts';
-import type { Dated } from '../../ui/time-span.ts';
+import type { Dated } from '../../base/time-span.ts';
 import type { CardValues } from '../../workspace/model/card-values.ts';
 import type { ListItem } from './list.ts';
 import type { ParsedRows } from './table-rows.ts';

@@ -1,6 +1,6 @@
 /** Says what the limits of boards, polls and booking sheets cut from what comes in. */
 import { placesMax } from '../../bookings/booking-sheet.ts';
-import { titleLengthMax } from '../../ui/values.ts';
+import { titleLengthMax } from '../../base/values.ts';
 import { cardCommentLengthMax } from '../../workspace/model/card-comments.ts';
 import type { DocumentKind } from '../../workspace/model/catalogue.ts';
 import { examples } from './examples.ts';

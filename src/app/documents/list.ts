@@ -2,7 +2,7 @@
  * Lists from spreadsheets, mails and other programs, as what a board, a poll or a booking sheet has:
  * one item a row.
  */
-import type { Dated } from '../../ui/time-span.ts';
+import type { Dated } from '../../base/time-span.ts';
 import { cardValues, readCardValues, type CardValues } from '../../workspace/model/card-values.ts';
 import { cellReader, type CellReader } from './cell-values.ts';
 import { examples } from './examples.ts';

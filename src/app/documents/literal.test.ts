@@ -11,7 +11,7 @@ import { fragmentOf } from '../page/as-html.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { literal, literalLines } from '../../workspace/export/literal.ts';
-import { cleanTitle } from '../../ui/values.ts';
+import { cleanTitle } from '../../base/values.ts';
 
 const shelf = new ImageShelf(new PlainSession());
 

@@ -1,6 +1,6 @@
 /** Binds a field to the title of a space, a document or an item. */
 import type { StoredText } from '../../ui/field.ts';
-import { cleanTitle } from '../../ui/values.ts';
+import { cleanTitle } from '../../base/values.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { nameSpace, renameDocument } from '../../workspace/model/catalogue.ts';
 import { addToReview, targetKey, type Target } from '../../workspace/model/review.ts';

@@ -4,7 +4,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { addCard, beginBoard, readBoard } from '../../workspace/model/board.ts';
 import type { DocumentKind } from '../../workspace/model/catalogue.ts';
 import { beginPoll, setSeveral, addAnswer } from '../../workspace/model/poll.ts';
-import { spanText, viewerZone } from '../../ui/time-span.ts';
+import { spanText, viewerZone } from '../../base/time-span.ts';
 
 export interface Template {
   readonly id: string;

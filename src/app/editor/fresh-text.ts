@@ -5,7 +5,7 @@
  */
 import { Facet, StateEffect, StateField, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, ViewPlugin, type DecorationSet, type ViewUpdate } from '@codemirror/view';
-import { hueClass } from '../../ui/hues.ts';
+import { hueClass } from '../../base/hue-class.ts';
 import { keysFirst } from '../../ui/keys-first.ts';
 import { markFresh, type Fresh } from '../../space/codemirror/binding.ts';
 

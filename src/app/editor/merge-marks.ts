@@ -5,7 +5,7 @@
  */
 import { StateEffect, StateField, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
-import { hueClass } from '../../ui/hues.ts';
+import { hueClass } from '../../base/hue-class.ts';
 import { shownStretch } from '../../space/codemirror/held-changes.ts';
 
 const tintedForMs = 10_000;

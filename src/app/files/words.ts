@@ -1,5 +1,6 @@
 /** What is said when people export. */
-import { countOf, listOf } from '../../ui/quantities.ts';
+import { countOf } from '../../ui/quantities.ts';
+import { listOf } from '../../ui/format.ts';
 
 export const words = {
   title: 'Export',

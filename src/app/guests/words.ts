@@ -1,7 +1,8 @@
 /** What organisers read about guest links. */
 import { guestLimits } from '../../guests/limits.ts';
 import type { LinkRefusal, LinkStatus } from '../../guests/members/service.ts';
-import { countOf, listOf } from '../../ui/quantities.ts';
+import { countOf } from '../../ui/quantities.ts';
+import { listOf } from '../../ui/format.ts';
 import { quoted } from '../../workspace/model/agreed.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { wordsFor } from '../documents/guest-words.ts';

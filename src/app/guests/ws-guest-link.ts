@@ -13,7 +13,7 @@ import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { Following } from '../../ui/following.ts';
 import { formStyles } from '../../ui/form.styles.ts';
-import { whenOf } from '../../ui/when.ts';
+import { whenOf } from '../../ui/format.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import '../news/ws-notify-switch.ts';
 import { hasCode } from '../people/has-code.ts';

@@ -8,7 +8,7 @@ import { counterMax } from '../../base/limits.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { PageVersion } from '../session/document-session.ts';
-import { cleanTitle } from '../../ui/values.ts';
+import { cleanTitle } from '../../base/values.ts';
 
 /** No space has more logs than this. */
 const logsMax = 4096;

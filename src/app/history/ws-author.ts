@@ -5,11 +5,11 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { hueClass } from '../../ui/hues.ts';
+import { hueClass } from '../../base/hue-class.ts';
 import type { PastMoment } from '../session/document-session.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { onDevices } from '../../ui/pill-words.ts';
-import { whenOf } from '../../ui/when.ts';
+import { whenOf } from '../../ui/format.ts';
 import { words } from './words.ts';
 import { styles } from './ws-author.styles.ts';
 

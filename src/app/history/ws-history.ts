@@ -19,7 +19,7 @@ import { tell } from '../../ui/tell.ts';
 import { panelStyles } from '../../ui/panel.styles.ts';
 import { onDevices } from '../../ui/pill-words.ts';
 import { countOf } from '../../ui/quantities.ts';
-import { whenOf } from '../../ui/when.ts';
+import { whenOf } from '../../ui/format.ts';
 import { words } from './words.ts';
 import { styles } from './ws-history.styles.ts';
 import type { DocumentId } from '../../base/ids.ts';

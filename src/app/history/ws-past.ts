@@ -5,7 +5,7 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { EditorView } from '@codemirror/view';
-import { hueClass } from '../../ui/hues.ts';
+import { hueClass } from '../../base/hue-class.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import type { PageHistory } from '../session/document-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -15,7 +15,7 @@ import { base, hues } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { nameOf } from '../../ui/names.ts';
 import type { Past } from './named-versions.ts';
-import { whenOf } from '../../ui/when.ts';
+import { whenOf } from '../../ui/format.ts';
 import { words } from './words.ts';
 import { styles } from './ws-past.styles.ts';
 

@@ -20,7 +20,7 @@ import { addListTo } from '../documents/add-list.ts';
 import type { Layout, Rows } from '../documents/table-layout.ts';
 import type { TablePreview, TableReader } from '../documents/table-reader.ts';
 import { readerFor } from '../documents/table-readers.ts';
-import { keyOf, titleLengthMax } from '../../ui/values.ts';
+import { keyOf, titleLengthMax } from '../../base/values.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import { linesOf } from '../images/shelved.ts';

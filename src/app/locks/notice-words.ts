@@ -1,6 +1,6 @@
 /** The notices about who has access, and their buttons. */
-import { countOf, listOf } from '../../ui/quantities.ts';
-import { dayOf } from '../../ui/when.ts';
+import { countOf } from '../../ui/quantities.ts';
+import { listOf, dayOf } from '../../ui/format.ts';
 import type { NoticeText } from '../status/notice-text.ts';
 import { onDay } from './words.ts';
 

@@ -2,7 +2,7 @@
 import type { DeviceId } from '../../base/ids.ts';
 import type { Offer } from '../../space/locks/locks.ts';
 import { nameOf } from '../../ui/names.ts';
-import { whenOf } from '../../ui/when.ts';
+import { whenOf } from '../../ui/format.ts';
 import { adminsOf } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { NoticeText } from '../status/notice-text.ts';

@@ -1,8 +1,8 @@
 /** What is said about who may read and write. A pair is a strong sentence and the rest. */
 import { errorMessage } from '../../base/errors.ts';
 import type { LockRefusal } from '../../space/locks/locks.ts';
-import { countOf, listOf } from '../../ui/quantities.ts';
-import { dayOf, whenOf } from '../../ui/when.ts';
+import { countOf } from '../../ui/quantities.ts';
+import { listOf, dayOf, whenOf } from '../../ui/format.ts';
 import type { Reason } from './staying.ts';
 import type { MailboxStatus } from '../../space/mailbox/mailbox.ts';
 

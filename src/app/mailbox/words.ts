@@ -3,7 +3,7 @@ import type { SyncStatus } from '../../replica/status.ts';
 import type { FileLeftOut, MailboxFailure, MailboxStatus } from '../../space/mailbox/mailbox.ts';
 import { promisesOf } from '../../space/mailbox/promises.ts';
 import { onDevices, type PillWords, type Tone } from '../../ui/pill-words.ts';
-import { listOf } from '../../ui/quantities.ts';
+import { listOf } from '../../ui/format.ts';
 
 export const words = {
   label: 'Keep an encrypted copy on the server',

@@ -2,7 +2,7 @@
 import type { DeviceId, DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import { placeOfCharacter } from '../../space/tables/labels.ts';
-import { keyOf } from '../../ui/values.ts';
+import { keyOf } from '../../base/values.ts';
 import {
   conflictType,
   openConflicts,

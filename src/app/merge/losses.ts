@@ -11,7 +11,7 @@ import { pathOf, type EditEntry } from '../../crdt/document/messages.ts';
 import type { MVSetOp } from '../../crdt/registers/messages.ts';
 import type { TreeOp } from '../../crdt/tree/messages.ts';
 import type { Value } from '../../crdt/value.ts';
-import { keyOf } from '../../ui/values.ts';
+import { keyOf } from '../../base/values.ts';
 import { noteIdPrefix } from '../../workspace/model/note-ids.ts';
 import { noteIdOf } from '../../workspace/model/notes.ts';
 import { targetKey, type ReviewEntry, type Target } from '../../workspace/model/review.ts';

@@ -1,6 +1,6 @@
 /** A field's value that lost to a concurrent one. Its entry has the JSON of `[key, value, title]` as its text. */
 import type { Value } from '../../crdt/value.ts';
-import { cleanTitle } from '../../ui/values.ts';
+import { cleanTitle } from '../../base/values.ts';
 import { nodeOf, setValue, valueOf } from '../../workspace/model/edits.ts';
 import { registerFields } from '../../workspace/model/fields.ts';
 import { pollTree } from '../../workspace/model/poll.ts';

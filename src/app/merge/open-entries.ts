@@ -1,6 +1,6 @@
 /** Which entries of Review still call for a decision. */
 import { assertNever } from '../../base/assert.ts';
-import { cleanTitle } from '../../ui/values.ts';
+import { cleanTitle } from '../../base/values.ts';
 import { Note } from '../../workspace/model/notes.ts';
 import { storedTitle } from '../documents/stored-title.ts';
 import { joinDisplaced } from '../tables/displaced-words.ts';

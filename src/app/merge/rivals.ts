@@ -7,7 +7,7 @@ import type { OpId } from '../../crdt/context.ts';
 import { parseOpId } from '../../crdt/parse-op-id.ts';
 import { placeOfCharacter } from '../../space/tables/labels.ts';
 import { lineAt } from '../../space/tables/syntax.ts';
-import { keyOf } from '../../ui/values.ts';
+import { keyOf } from '../../base/values.ts';
 import { addToReview, type ReviewEntry } from '../../workspace/model/review.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
 import type { SpaceSession } from '../session/space-session.ts';

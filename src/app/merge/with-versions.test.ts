@@ -3,7 +3,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import { fragmentOf } from '../page/as-html.ts';
 import { twoDevices } from '../testing/two-devices.ts';
-import { keyOf } from '../../ui/values.ts';
+import { keyOf } from '../../base/values.ts';
 import { withVersions } from './with-versions.ts';
 
 const pageId = 'e'.repeat(32) as DocumentId;

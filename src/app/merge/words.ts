@@ -1,5 +1,6 @@
 /** What is said after a stretch apart. What one can do about a place is in merge-acts.ts. */
-import { countOf, listOf } from '../../ui/quantities.ts';
+import { countOf } from '../../ui/quantities.ts';
+import { listOf } from '../../ui/format.ts';
 
 export const words = {
   /** `others`: the names of those who wrote, as far as they are known. */

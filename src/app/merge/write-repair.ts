@@ -3,7 +3,7 @@ import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { lineAt } from '../../space/tables/syntax.ts';
-import { keyOf } from '../../ui/values.ts';
+import { keyOf } from '../../base/values.ts';
 import { addToReview } from '../../workspace/model/review.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { recordRestores } from '../tables/duplicates.ts';

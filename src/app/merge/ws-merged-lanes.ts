@@ -3,10 +3,10 @@
  * bead for each change.
  */
 import { html, svg, type TemplateResult } from 'lit';
-import { hueClass } from '../../ui/hues.ts';
+import { hueClass } from '../../base/hue-class.ts';
 import type { Merge } from '../session/merge-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
-import { clockOf } from '../../ui/when.ts';
+import { clockOf } from '../../ui/format.ts';
 import { nameOf } from '../../ui/names.ts';
 import { countOf } from '../../ui/quantities.ts';
 import { words } from './words.ts';

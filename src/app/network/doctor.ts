@@ -7,9 +7,9 @@ import type { RelayProbe } from '../../net/webrtc/relay/probe.ts';
 import type { PeerStatus } from '../../replica/status.ts';
 import type { Met } from '../session/space-session.ts';
 import type { Relayed } from '../session/network-session.ts';
-import { whenOf } from '../../ui/when.ts';
+import { whenOf, duration, wholeDuration } from '../../ui/format.ts';
 import { nameOf } from '../../ui/names.ts';
-import { changesOf, duration, wholeDuration } from '../../ui/quantities.ts';
+import { changesOf } from '../../ui/quantities.ts';
 
 export interface Step {
   readonly key: string;

@@ -4,7 +4,8 @@ import type { GroupStanding, GroupView } from '../../replica/group/view.ts';
 import type { PeerStatus } from '../../replica/status.ts';
 import type { Relayed } from '../session/network-session.ts';
 import type { Tone } from '../../ui/pill-words.ts';
-import { changesOf, wholeDuration } from '../../ui/quantities.ts';
+import { changesOf } from '../../ui/quantities.ts';
+import { wholeDuration } from '../../ui/format.ts';
 
 /** `cut`: this link is switched off here. `off`: the whole tab is. */
 export type LinkState = 'connected' | 'silent' | 'gone' | 'cut' | 'off';

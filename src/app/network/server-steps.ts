@@ -1,7 +1,7 @@
 /** What the connection doctor says about each of the page's servers. Pure. */
 import type { ServerFault } from '../../net/webrtc/server-check.ts';
 import type { SyncStatus } from '../../replica/status.ts';
-import { duration } from '../../ui/quantities.ts';
+import { duration } from '../../ui/format.ts';
 import type { Step } from './doctor.ts';
 
 export interface CheckedServer {

@@ -10,7 +10,7 @@ import { customElement, property, query } from 'lit/decorators.js';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { NetworkSession } from '../session/network-session.ts';
 import { Following } from '../../ui/following.ts';
-import { hueClass } from '../../ui/hues.ts';
+import { hueClass } from '../../base/hue-class.ts';
 import { between, mapOf, placesOf, strokeOf, type PlacedPeer, type Point } from './mesh-layout.ts';
 import type { LinkState } from './network-words.ts';
 import { base, hues } from '../../ui/base.styles.ts';

@@ -8,7 +8,7 @@
 import { LitElement, html, svg, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { samplesMax } from './network-controller.ts';
-import { hueClass } from '../../ui/hues.ts';
+import { hueClass } from '../../base/hue-class.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { styles } from './ws-phi.styles.ts';
 

@@ -5,7 +5,7 @@ import { isPromoted } from '../../bookings/waiting-list.ts';
 import { pathOf, type EditEntry } from '../../crdt/document/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import { mentionsOf } from '../../ui/mentions.ts';
-import { keyOf } from '../../ui/values.ts';
+import { keyOf } from '../../base/values.ts';
 import { shownText } from '../../workspace/text/shown-text.ts';
 import { readThreads } from '../comments/comments.ts';
 import { boardTree, cardReader, type Card } from '../../workspace/model/board.ts';

@@ -9,7 +9,7 @@ import { Following } from '../../ui/following.ts';
 import { formStyles } from '../../ui/form.styles.ts';
 import { nameOf } from '../../ui/names.ts';
 import { tell } from '../../ui/tell.ts';
-import { whenOf } from '../../ui/when.ts';
+import { whenOf } from '../../ui/format.ts';
 import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';

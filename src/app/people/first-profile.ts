@@ -1,6 +1,6 @@
 /** A newcomer is a numbered member until they give a name, and gets a colour that others do not have. */
 import type { Profile } from '../../replica/peers/profile.ts';
-import { isNumberedName } from '../../ui/names.ts';
+import { isNumberedName } from '../../base/stored-names.ts';
 
 /** Earlier versions made up names, and stored profiles still have them. */
 const madeUp =

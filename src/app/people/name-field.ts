@@ -1,7 +1,7 @@
 /** The field for one's own name. It is empty until they choose one: nobody is a "Member 905" to themselves. */
 import { nameLengthMax } from '../../base/limits.ts';
 import { field } from '../../ui/field.ts';
-import { isNumberedName } from '../../ui/names.ts';
+import { isNumberedName } from '../../base/stored-names.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { firstProfile } from './first-profile.ts';
 

@@ -1,7 +1,7 @@
 /** Persons for the screens. A separate chunk, loaded with the first statement about a person. */
 import type { DeviceId } from '../../base/ids.ts';
 import type { Release } from '../../replica/group/persons.ts';
-import { whenOf } from '../../ui/when.ts';
+import { whenOf } from '../../ui/format.ts';
 import { PersonBook as Model } from '../../workspace/model/person-book.ts';
 import type { PersonSession } from '../session/group-session.ts';
 

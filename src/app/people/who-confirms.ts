@@ -1,7 +1,7 @@
 /** The setting for who confirms bookings, as a sheet and the network view show it. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DeviceId } from '../../base/ids.ts';
-import { listed } from '../../bookings/booking-words.ts';
+import { listed } from '../../ui/booking-words.ts';
 import type { ConfirmerChoice, Confirmers } from '../../bookings/who-confirms.ts';
 import { askFor } from '../../ui/ask.ts';
 import { directoryOf } from './directory.ts';

@@ -4,7 +4,7 @@
  */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { hueClass } from '../../ui/hues.ts';
+import { hueClass } from '../../base/hue-class.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { initialsOf } from '../../ui/names.ts';
 import { styles } from './ws-avatar.styles.ts';

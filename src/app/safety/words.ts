@@ -1,7 +1,7 @@
 /** What is said about losing a device, adding one, and recovery codes. */
 import type { Reach } from '../../space/recovery/places.ts';
-import { countOf, listOf } from '../../ui/quantities.ts';
-import { dayOf, whenOf } from '../../ui/when.ts';
+import { countOf } from '../../ui/quantities.ts';
+import { listOf, dayOf, whenOf } from '../../ui/format.ts';
 
 const dateOf = (wallMs: number): string =>
   new Date(wallMs).toLocaleDateString('en-GB', { dateStyle: 'long' });

@@ -2,7 +2,7 @@
 import { isOtherDevice, type SyncStatus } from '../../replica/status.ts';
 import type { Person } from './space-session.ts';
 import { nameOf } from '../../ui/names.ts';
-import { listOf } from '../../ui/quantities.ts';
+import { listOf } from '../../ui/format.ts';
 
 /** Changes that are important enough to be said aloud; undefined for everything else. */
 export interface Presence {

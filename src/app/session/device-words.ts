@@ -2,8 +2,8 @@
 import { assertNever } from '../../base/assert.ts';
 import type { ClockNote } from '../../replica/peers/clock-offsets.ts';
 import type { PeerStatus } from '../../replica/status.ts';
-import { changesOf, countOf, duration } from '../../ui/quantities.ts';
-import { whenOf } from '../../ui/when.ts';
+import { changesOf, countOf } from '../../ui/quantities.ts';
+import { duration, whenOf } from '../../ui/format.ts';
 import type { DeviceView } from './devices.ts';
 
 /** What the owner of a clock is told that is not as others' are. */

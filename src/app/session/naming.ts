@@ -4,7 +4,8 @@
  */
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
-import { isNumberedName, nameOf } from '../../ui/names.ts';
+import { isNumberedName } from '../../base/stored-names.ts';
+import { nameOf } from '../../ui/names.ts';
 import type { StoredPerson } from '../../workspace/model/people.ts';
 import { latestName } from './devices.ts';
 import { skeletonOf } from './name-skeleton.ts';

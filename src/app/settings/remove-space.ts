@@ -1,7 +1,8 @@
 /** Removes the open space from this device, after saying what would be lost with it. */
 import { forgetSpace } from '../../storage/indexeddb/forget-space.ts';
 import { ask } from '../../ui/ask.ts';
-import { changesOf, listOf } from '../../ui/quantities.ts';
+import { changesOf } from '../../ui/quantities.ts';
+import { listOf } from '../../ui/format.ts';
 import { filesIfAny } from '../attachments/entrance.ts';
 import { appRoot } from '../session/app-root.ts';
 import type { SpaceSession } from '../session/space-session.ts';

@@ -1,6 +1,7 @@
 /** What the settings say. */
 import type { TakenFile } from '../session/storage-session.ts';
-import { bytesOf, changesOf, countOf } from '../../ui/quantities.ts';
+import { bytesOf } from '../../ui/format.ts';
+import { changesOf, countOf } from '../../ui/quantities.ts';
 
 export const words = {
   title: 'Settings',

@@ -1,7 +1,8 @@
 /** Says how many devices have every change, and which are behind. Pure. */
 import type { FullCopies } from '../../replica/full-copies.ts';
 import { nameOf } from '../../ui/names.ts';
-import { changesOf, listOf } from '../../ui/quantities.ts';
+import { changesOf } from '../../ui/quantities.ts';
+import { listOf } from '../../ui/format.ts';
 import type { DeviceView } from '../session/devices.ts';
 
 const numbers = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];

@@ -3,7 +3,7 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
-import { timeOf } from '../../ui/when.ts';
+import { timeOf } from '../../ui/format.ts';
 import { notKeptSentences, words } from './notice-words.ts';
 import type { NotKeptReason } from '../../ui/pill-words.ts';
 import { styles } from './ws-not-kept.styles.ts';

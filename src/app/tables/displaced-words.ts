@@ -9,7 +9,7 @@ import { idAt } from '../../crdt/text/id-range.ts';
 import { comparePoints, pointOf } from '../../crdt/text/points.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import { cellKey, placeOfCharacter, type CellLabel } from '../../space/tables/labels.ts';
-import { keyOf } from '../../ui/values.ts';
+import { keyOf } from '../../base/values.ts';
 import { nodeOf } from '../../workspace/model/edits.ts';
 import { addToReview, type ReviewEntry } from '../../workspace/model/review.ts';
 import type { SpaceSession } from '../session/space-session.ts';

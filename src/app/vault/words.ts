@@ -1,6 +1,7 @@
 /** What is said about a vault. */
 import type { Fetched } from '../../space/vault/fetch.ts';
-import { bytesOf, changesOf, countOf, duration } from '../../ui/quantities.ts';
+import { bytesOf, duration } from '../../ui/format.ts';
+import { changesOf, countOf } from '../../ui/quantities.ts';
 import type { VaultFault, VaultOutcome, VaultReading } from '../session/vault-session.ts';
 
 export const words = {

@@ -4,7 +4,7 @@ import { type DocumentId, newDocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import { ask, askFor } from '../../ui/ask.ts';
 import { countOf } from '../../ui/quantities.ts';
-import { titleLengthMax } from '../../ui/values.ts';
+import { titleLengthMax } from '../../base/values.ts';
 import {
   addFolder,
   foldersTree,

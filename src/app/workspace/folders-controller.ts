@@ -6,7 +6,7 @@ import { icons } from '../../ui/all-icons.ts';
 import { field } from '../../ui/field.ts';
 import { Following } from '../../ui/following.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
-import { cleanTitle } from '../../ui/values.ts';
+import { cleanTitle } from '../../base/values.ts';
 import type { MenuItem } from '../../ui/ws-menu.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import {

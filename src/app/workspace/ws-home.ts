@@ -8,7 +8,7 @@ import type { ListedSpace, SpaceShelf } from '../session/shelf-session.ts';
 import { hasNews, watchNews } from '../session/space-news.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
-import { dayOf } from '../../ui/when.ts';
+import { dayOf } from '../../ui/format.ts';
 import { words } from './words.ts';
 import { styles } from './ws-home.styles.ts';
 import { kindOf } from '../../workspace/model/catalogue.ts';

@@ -1,7 +1,7 @@
 /** Answers and slots as guests know them. A node's key names the replica that made it, so guests get a hash. */
 import type { OpId } from '../../crdt/context.ts';
-import { datedTitle, type Dated } from '../../ui/time-span.ts';
-import { keyOf } from '../../ui/values.ts';
+import { datedTitle, type Dated } from '../../base/time-span.ts';
+import { keyOf } from '../../base/values.ts';
 import { hashOf } from '../keys.ts';
 import type { Item, View } from '../view.ts';
 import { withoutInvitations } from './invitations.ts';

@@ -1,6 +1,6 @@
 /** Guests in a poll: from their answers to ballots, and from the poll to a view. */
 import type { Document } from '../../crdt/document/document.ts';
-import { cleanTitle, keyOf } from '../../ui/values.ts';
+import { cleanTitle, keyOf } from '../../base/values.ts';
 import { countOfReply, readResult, type Respondent } from '../../workspace/model/date-poll.ts';
 import { setMember } from '../../workspace/model/edits.ts';
 import type { Directory } from '../../workspace/model/people.ts';

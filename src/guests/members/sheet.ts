@@ -14,7 +14,7 @@ import { conflictsIn } from '../../bookings/conflicts.ts';
 import { rivalsAhead, undecided } from '../../bookings/forecast.ts';
 import { closingOf, questionOf } from '../../bookings/sign-up.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { byTime } from '../../ui/time-span.ts';
+import { byTime } from '../../base/time-span.ts';
 import { formerTitle, recordAgreed } from '../../workspace/model/agreed.ts';
 import { limitOf } from '../../workspace/model/allowance.ts';
 import { descriptionOf } from '../../workspace/model/description.ts';

@@ -3,7 +3,7 @@ import { fromHex, toHex } from '../../base/bytes.ts';
 import type { Decisions } from '../../bookings/booking-sheet.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Curves } from '../../sync/locks/curves.ts';
-import { cleanTitle } from '../../ui/values.ts';
+import { cleanTitle } from '../../base/values.ts';
 import type { Directory } from '../../workspace/model/people.ts';
 import { derive, subjectOf, type LinkKeys } from '../keys.ts';
 import { guestLimits } from '../limits.ts';

@@ -1,5 +1,5 @@
 /** Times in the guest's language and zone. */
-import type { TimeSpan } from '../../ui/time-span.ts';
+import type { TimeSpan } from '../../base/time-span.ts';
 import type { Item } from '../view.ts';
 import { language, words } from './words.ts';
 

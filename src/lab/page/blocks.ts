@@ -9,7 +9,7 @@ import type {
   Span,
   TableBlock,
 } from '../../experiment/picture.ts';
-import { hueClass } from '../../ui/hues.ts';
+import { hueClass } from '../../base/hue-class.ts';
 
 const widthPx = 300;
 

@@ -5,7 +5,7 @@
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { base, hues } from '../../ui/base.styles.ts';
-import { hueClass } from '../../ui/hues.ts';
+import { hueClass } from '../../base/hue-class.ts';
 import type { Writing } from '../../experiment/recording.ts';
 import { clockNames, placedBy, type ClockName } from './clock-orders.ts';
 import type { Timeline } from '../../loom/timeline.ts';

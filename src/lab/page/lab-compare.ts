@@ -7,7 +7,7 @@ import { customElement, property, query, state } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { icons } from '../../ui/all-icons.ts';
-import { bytesOf, duration } from '../../ui/quantities.ts';
+import { bytesOf, duration } from '../../ui/format.ts';
 import { tell } from '../../ui/tell.ts';
 import { engineNames, type EngineName } from '../../experiment/engine-rules.ts';
 import type { Experiment } from '../../experiment/experiment.ts';

@@ -5,7 +5,7 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { base, hues } from '../../ui/base.styles.ts';
-import { hueClass } from '../../ui/hues.ts';
+import { hueClass } from '../../base/hue-class.ts';
 import type { DeviceIndex } from '../../experiment/experiment.ts';
 import type { Knowledge, OwnWords } from '../../experiment/recording.ts';
 import { styles } from './lab-knowledge.styles.ts';

@@ -7,7 +7,7 @@
 import { LitElement, html, nothing, svg, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { base, hues } from '../../ui/base.styles.ts';
-import { hueClass } from '../../ui/hues.ts';
+import { hueClass } from '../../base/hue-class.ts';
 import { tell } from '../../ui/tell.ts';
 import { initialsOf } from '../../ui/names.ts';
 import type { Action, DeviceIndex } from '../../experiment/experiment.ts';

@@ -2,7 +2,7 @@
 import { svg, type TemplateResult } from 'lit';
 import type { Message } from '../../experiment/recording.ts';
 import { between, distance, type Point, type Size } from '../../loom/geometry.ts';
-import { hueClass } from '../../ui/hues.ts';
+import { hueClass } from '../../base/hue-class.ts';
 import { haveRoom, type PlacedDevice } from './map-layout.ts';
 
 /** From a device's centre to where an arrow may touch it. */

@@ -19,7 +19,7 @@ import {
   withdrawWish,
   type Wish,
 } from '../../bookings/booking-sheet.ts';
-import { nextWords, wishWords } from '../../bookings/booking-words.ts';
+import { nextWords, wishWords } from '../../ui/booking-words.ts';
 import { DecidedWishes } from '../../bookings/decided-wishes.ts';
 import { isAmong, WishDesk } from '../../bookings/wish-desk.ts';
 import type { Booking } from '../../experiment/recording.ts';

@@ -7,7 +7,7 @@ import type { GuestClient } from '../../guests/client.ts';
 import { stands } from '../../guests/person.ts';
 import { readGuestLinks, type GuestLink } from '../../guests/members/links.ts';
 import { readGuests } from '../../guests/members/records.ts';
-import { datedTitle, type Dated } from '../../ui/time-span.ts';
+import { datedTitle, type Dated } from '../../base/time-span.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { addAnswer, readPoll, setSeveral } from '../../workspace/model/poll.ts';
 import { must } from '../checker.ts';

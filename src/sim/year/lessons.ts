@@ -9,7 +9,7 @@ import { addBookable, addWish, readBookables } from '../../bookings/booking-shee
 import { setOfflineSignUp } from '../../bookings/held-tickets.ts';
 import { serveUnattended } from '../../guests/members/unattended.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
-import { datedTitle } from '../../ui/time-span.ts';
+import { datedTitle } from '../../base/time-span.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { must } from '../checker.ts';
 import { itemsOf, openAsGuest } from './guest.ts';

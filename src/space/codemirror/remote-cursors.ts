@@ -14,8 +14,8 @@ import {
   type SelectionRange,
 } from '@codemirror/state';
 import { EditorView, RectangleMarker, layer, type LayerMarker, type ViewUpdate } from '@codemirror/view';
-import { hueClass } from '../../ui/hues.ts';
-import { nameOf } from '../../ui/names.ts';
+import { hueClass } from '../../base/hue-class.ts';
+import { englishName } from '../../base/stored-names.ts';
 import type { RemoteCursor } from './bound-text.ts';
 
 const tagShownMs = 2000;
@@ -132,14 +132,14 @@ class CaretMarker implements LayerMarker {
   }
   #label(): string {
     const { name, colour } = this.#shown.cursor.profile;
-    return `${hueClass(colour)} ${nameOf(name)}`;
+    return `${hueClass(colour)} ${englishName(name)}`;
   }
   #dress(caret: HTMLElement, tag: HTMLElement): void {
     const { name, colour } = this.#shown.cursor.profile;
     const className = `cm-peer-caret ${hueClass(colour)}${this.#leftwards ? ' cm-peer-leftwards' : ''}`;
     if (caret.className !== className) caret.className = className;
     if (tag.className === '') tag.className = 'cm-peer-name';
-    if (tag.textContent !== nameOf(name)) tag.textContent = nameOf(name);
+    if (tag.textContent !== englishName(name)) tag.textContent = englishName(name);
     // Moved by a transform, so the layer is not laid out again just because a caret moved.
     caret.style.transform = `translate(${String(this.#place.left)}px, ${String(this.#place.top)}px)`;
     const height = `${String(this.#place.height)}px`;

@@ -8,7 +8,7 @@ import { readFileList } from '../../space/files/file-list.ts';
 import { LogReader } from '../../space/reading/log-reader.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { until } from '../../space/until.ts';
-import { cleanTitle } from '../../ui/values.ts';
+import { cleanTitle } from '../../base/values.ts';
 import { boardTree } from '../model/board.ts';
 import { removeDocument, restoreDocument } from '../model/catalogue.ts';
 import { isLive, nodeOf } from '../model/edits.ts';

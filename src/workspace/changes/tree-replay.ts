@@ -5,7 +5,7 @@ import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
 import type { Parent, TreeOp } from '../../crdt/tree/messages.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
 import { isSameValue } from '../../crdt/undo/cells.ts';
-import { cleanTitle } from '../../ui/values.ts';
+import { cleanTitle } from '../../base/values.ts';
 import { restoreNode, trashNode } from '../model/edits.ts';
 import type { PersonRef } from '../model/people.ts';
 import { derivedNodeKeys } from './personal-edits.ts';

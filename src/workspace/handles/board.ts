@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.ts';
 import type { OpId } from '../../crdt/context.ts';
-import { cleanTitle, keyOf } from '../../ui/values.ts';
+import { cleanTitle, keyOf } from '../../base/values.ts';
 import {
   checkKeys,
   checkOneOf,

@@ -2,7 +2,7 @@
 import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { cleanTitle, keyOf } from '../../ui/values.ts';
+import { cleanTitle, keyOf } from '../../base/values.ts';
 import { checkText, WorkspaceError } from '../arguments.ts';
 import type { WorkspaceContext } from '../context.ts';
 import { notices, notifyParties, recordAgreed, recordRename, type Party } from '../model/agreed.ts';

@@ -1,6 +1,6 @@
 import type { DeviceId } from '../../base/ids.ts';
-import { datedTitle } from '../../ui/time-span.ts';
-import { keyOf } from '../../ui/values.ts';
+import { datedTitle } from '../../base/time-span.ts';
+import { keyOf } from '../../base/values.ts';
 import {
   checkKeys,
   checkOneOf,

@@ -16,8 +16,8 @@ import {
 } from '../../bookings/booking-sheet.ts';
 import { closingOf } from '../../bookings/sign-up.ts';
 import { WishIndex } from '../../bookings/wish-index.ts';
-import { datedTitle, groupDuplicates } from '../../ui/time-span.ts';
-import { keyOf } from '../../ui/values.ts';
+import { datedTitle, groupDuplicates } from '../../base/time-span.ts';
+import { keyOf } from '../../base/values.ts';
 import {
   checkKeys,
   checkOneOf,

@@ -6,7 +6,7 @@
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { cleanTitle, keyOf } from '../../ui/values.ts';
+import { cleanTitle, keyOf } from '../../base/values.ts';
 import { encodePerson, type Directory, type PersonRef } from './people.ts';
 import { addToReview, targetKey, type Target } from './review.ts';
 

@@ -11,7 +11,7 @@
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
-import { cleanTitle, keyOf, textValue } from '../../ui/values.ts';
+import { cleanTitle, keyOf, textValue } from '../../base/values.ts';
 import { Directory, encodePerson, personIn, type StoredPerson } from './people.ts';
 import { isLive, moveNode, setMember, together, type Edit, setValue } from './edits.ts';
 import { noteLengthMax } from './notes.ts';

@@ -2,7 +2,7 @@
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
-import { keyOf, textValue } from '../../ui/values.ts';
+import { keyOf, textValue } from '../../base/values.ts';
 import { encodePerson, personIn, type Directory, type StoredPerson } from './people.ts';
 import type { Edit } from './edits.ts';
 

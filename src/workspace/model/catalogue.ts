@@ -15,7 +15,7 @@ import { adminNote, compactionNote, isId, lockNote, type DocumentId } from '../.
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { Value } from '../../crdt/value.ts';
-import { cleanTitle } from '../../ui/values.ts';
+import { cleanTitle } from '../../base/values.ts';
 
 export const knownKinds = ['page', 'board', 'poll', 'bookings'] as const;
 /** The kinds of document that this version knows. */

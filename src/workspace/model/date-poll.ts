@@ -15,7 +15,7 @@ import { setMember, together, type Edit, setValue } from './edits.ts';
 import { ballotOf, readBallots, type Answer, duplicateKeys, readPoll, type Poll } from './poll.ts';
 import type { AnswerFacts } from './fields.ts';
 import type { Party } from './agreed.ts';
-import { textValue } from '../../ui/values.ts';
+import { textValue } from '../../base/values.ts';
 
 export const replies = ['yes', 'maybe', 'no'] as const;
 export type Reply = (typeof replies)[number];

@@ -1,5 +1,5 @@
 import type { Document } from '../../crdt/document/document.ts';
-import { textValue } from '../../ui/values.ts';
+import { textValue } from '../../base/values.ts';
 
 export const descriptionLengthMax = 2000;
 

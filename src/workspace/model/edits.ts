@@ -9,7 +9,7 @@ import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
 import { parseOpId } from '../../crdt/parse-op-id.ts';
 import type { Parent, Spot } from '../../crdt/tree/messages.ts';
 import type { Value } from '../../crdt/value.ts';
-import { keyOf } from '../../ui/values.ts';
+import { keyOf } from '../../base/values.ts';
 import { encodePerson, type Directory, type PersonRef } from './people.ts';
 
 /** Returns undefined if it changed nothing. */

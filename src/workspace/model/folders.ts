@@ -9,7 +9,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
-import { cleanTitle, keyOf } from '../../ui/values.ts';
+import { cleanTitle, keyOf } from '../../base/values.ts';
 import type { CatalogueEntry } from './catalogue.ts';
 
 export const foldersTree = 'folders';

@@ -20,7 +20,7 @@ import type { IdRange } from '../../crdt/text/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import { changesBetween } from '../../replica/documents/changes-between.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { keyOf, textValue } from '../../ui/values.ts';
+import { keyOf, textValue } from '../../base/values.ts';
 import { noteIdPrefix } from './note-ids.ts';
 import { isPartOf } from './is-part-of.ts';
 import { automatically, type NoteSession, type NoteText, type Values } from './session.ts';

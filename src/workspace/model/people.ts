@@ -7,7 +7,7 @@ import { isId, type DeviceId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
-import { cleanTitle } from '../../ui/values.ts';
+import { cleanTitle } from '../../base/values.ts';
 
 /** A reference to a person, by one of their devices. */
 export interface PersonRef extends Profile {

@@ -19,8 +19,8 @@ import {
   type Dated,
   type TimeSpan,
   groupDuplicates,
-} from '../../ui/time-span.ts';
-import { cleanTitle, keyOf } from '../../ui/values.ts';
+} from '../../base/time-span.ts';
+import { cleanTitle, keyOf } from '../../base/values.ts';
 import { decodePerson, Directory, encodePerson, type PersonRef } from './people.ts';
 import { setMember, together, type Edit } from './edits.ts';
 

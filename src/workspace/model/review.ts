@@ -7,7 +7,7 @@ import { isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
-import { keyOf, textValue } from '../../ui/values.ts';
+import { keyOf, textValue } from '../../base/values.ts';
 import { nodeOf } from './edits.ts';
 
 /** The space itself, a document, or a node of a document's tree. */

@@ -1,11 +1,11 @@
 /** What a closed card says of itself, and the list of archived cards. */
 import { html, nothing, type TemplateResult } from 'lit';
-import { viewerZone, wallTime } from '../../../ui/time-span.ts';
+import { viewerZone, wallTime } from '../../../base/time-span.ts';
 import { type Board, type Card, boardTree } from '../../../workspace/model/board.ts';
 import { words } from './words.ts';
 import { dayText } from '../dates/local-dates.ts';
 import type { Document } from '../../../crdt/document/document.ts';
-import { cleanTitle } from '../../../ui/values.ts';
+import { cleanTitle } from '../../../base/values.ts';
 import { shownText } from '../../../workspace/text/shown-text.ts';
 
 /** A note as plain text, for a card's face and for readers. */

@@ -3,7 +3,7 @@
  * Each step is announced for people who do not see it.
  */
 import type { OpId } from '../../../crdt/context.ts';
-import { keyOf } from '../../../ui/values.ts';
+import { keyOf } from '../../../base/values.ts';
 import type { Board, Card, Column } from '../../../workspace/model/board.ts';
 import { words as all } from './words.ts';
 

@@ -1,7 +1,7 @@
 /** Which cards of a board are shown: not the archived ones, and only those of a chosen person and tag. */
 import { html, nothing, type ReactiveControllerHost, type TemplateResult } from 'lit';
 import type { OpId } from '../../../crdt/context.ts';
-import { keyOf } from '../../../ui/values.ts';
+import { keyOf } from '../../../base/values.ts';
 import type { Directory, StoredPerson } from '../../../workspace/model/people.ts';
 import { isSamePerson, type Board, type Card, type Column } from '../../../workspace/model/board.ts';
 import { words } from './words.ts';

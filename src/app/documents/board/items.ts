@@ -1,7 +1,7 @@
 import { isId, type DocumentId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import { draftOf } from '../../../ui/drafts.ts';
-import { keyOf } from '../../../ui/values.ts';
+import { keyOf } from '../../../base/values.ts';
 import { directoryOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { Items } from '../kind.ts';

@@ -13,7 +13,7 @@ import { isId, type DocumentId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import type { Value } from '../../../crdt/value.ts';
 import { nobleCrypto } from '../../../sync/crypto.ts';
-import { keyOf } from '../../../ui/values.ts';
+import { keyOf } from '../../../base/values.ts';
 import { Directory } from '../../../workspace/model/people.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';

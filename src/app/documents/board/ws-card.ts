@@ -11,7 +11,7 @@ import { base } from '../../../ui/base.styles.ts';
 import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { field, type StoredText } from '../../../ui/field.ts';
 import { tell } from '../../../ui/tell.ts';
-import { keyOf } from '../../../ui/values.ts';
+import { keyOf } from '../../../base/values.ts';
 import { chooseFiles, fileElement, type Attaching } from '../../attachments/entrance.ts';
 import { Directory, type StoredPerson } from '../../../workspace/model/people.ts';
 import { selfOf } from '../../people/directory.ts';

@@ -2,7 +2,7 @@
 import { resourcesMax } from '../../../base/limits.ts';
 import { placesMax, readBookings } from '../../../bookings/booking-sheet.ts';
 import { fitOf, slotEdits } from '../../../bookings/dated-slots.ts';
-import { type Dated, identityOf } from '../../../ui/time-span.ts';
+import { type Dated, identityOf } from '../../../base/time-span.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { resourcesUsed } from '../../../workspace/model/sheet.ts';

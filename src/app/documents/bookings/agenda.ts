@@ -6,7 +6,7 @@ import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Bookable } from '../../../bookings/booking-sheet.ts';
 import { bundled } from '../../../ui/bundles.ts';
-import { viewerZone, wallTime, type ShownSpan, type TimeSpan } from '../../../ui/time-span.ts';
+import { viewerZone, wallTime, type ShownSpan, type TimeSpan } from '../../../base/time-span.ts';
 import { reportUnloaded } from '../dates/dates.ts';
 import type { weekOf } from '../dates/series.ts';
 import { words } from './words.ts';

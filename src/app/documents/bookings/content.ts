@@ -1,6 +1,6 @@
 import type { DocumentId } from '../../../base/ids.ts';
 import { setOfflineSignUp } from '../../../bookings/held-tickets.ts';
-import { viewerZone } from '../../../ui/time-span.ts';
+import { viewerZone } from '../../../base/time-span.ts';
 import { descriptionOf } from '../../../workspace/model/description.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
 import type { Part } from '../search-parts.ts';

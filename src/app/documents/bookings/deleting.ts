@@ -4,7 +4,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { GroupSession } from '../../session/group-session.ts';
-import { listed } from '../../../bookings/booking-words.ts';
+import { listed } from '../../../ui/booking-words.ts';
 import { putAwayWish, type Bookable, type BookingSheet } from '../../../bookings/booking-sheet.ts';
 import type { Wishes } from './line.ts';
 import { words } from './words.ts';

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DeviceId } from '../../../base/ids.ts';
 import { placesMax, type BookingSheet } from '../../../bookings/booking-sheet.ts';
-import { decidingWords, wouldCopyHelp, type DecidingWords } from '../../../bookings/booking-words.ts';
+import { decidingWords, wouldCopyHelp, type DecidingWords } from '../../../ui/booking-words.ts';
 import { askFor } from '../../../ui/ask.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { words as confirmerWords } from '../../people/confirmer-words.ts';

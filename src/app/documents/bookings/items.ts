@@ -1,6 +1,6 @@
 import type { DocumentId } from '../../../base/ids.ts';
 import { sheetTree, type BookingSheet, wishesFor } from '../../../bookings/booking-sheet.ts';
-import { keyOf } from '../../../ui/values.ts';
+import { keyOf } from '../../../base/values.ts';
 import { directoryOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { Party } from '../../../workspace/model/agreed.ts';

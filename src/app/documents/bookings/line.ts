@@ -3,7 +3,7 @@ import type { DeviceId } from '../../../base/ids.ts';
 import { forecastOf, undecided } from '../../../bookings/forecast.ts';
 import type { GroupView } from '../../../replica/group/view.ts';
 import type { GroupSession } from '../../session/group-session.ts';
-import { wishWords, type WishWords } from '../../../bookings/booking-words.ts';
+import { wishWords, type WishWords } from '../../../ui/booking-words.ts';
 import {
   confirmedOf,
   deviceOf,
@@ -14,10 +14,10 @@ import {
   type BookingSheet,
   type Wish,
 } from '../../../bookings/booking-sheet.ts';
-import { whenOf } from '../../../ui/when.ts';
+import { whenOf } from '../../../ui/format.ts';
 import { labelOf } from './selection.ts';
 import { isOpen } from '../../../workspace/model/sheet.ts';
-import { overlapsAmong } from '../../../ui/time-span.ts';
+import { overlapsAmong } from '../../../base/time-span.ts';
 
 /** Whose a place is. */
 export interface Owner {

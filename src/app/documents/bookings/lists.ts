@@ -5,7 +5,7 @@ import { replyOf } from '../../../guests/members/guest-requests.ts';
 import { plainName } from '../../../guests/members/records.ts';
 import { saveFile } from '../../../ui/save-file.ts';
 import { tell } from '../../../ui/tell.ts';
-import { wallTime, type TimeSpan } from '../../../ui/time-span.ts';
+import { wallTime, type TimeSpan } from '../../../base/time-span.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import type { Table } from '../../../workspace/export/tables.ts';
 import { reportUnloaded } from '../dates/dates.ts';

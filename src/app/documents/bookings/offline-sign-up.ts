@@ -1,7 +1,7 @@
 /** An organiser's controls for the tickets that devices hold (src/bookings/held-tickets.ts). */
 import { html } from 'lit';
 import { deviceOf } from '../../../bookings/booking-sheet.ts';
-import { listed } from '../../../bookings/booking-words.ts';
+import { listed } from '../../../ui/booking-words.ts';
 import { hasOfflineSignUp, releaseTickets, setOfflineSignUp } from '../../../bookings/held-tickets.ts';
 import { ask, askFor } from '../../../ui/ask.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';

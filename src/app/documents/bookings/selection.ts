@@ -1,7 +1,7 @@
 /** Choosing the places of a joint booking: the selection, its checkboxes and its bar. */
 import { html, nothing, type ReactiveControllerHost, type TemplateResult } from 'lit';
 import type { Bookable } from '../../../bookings/booking-sheet.ts';
-import { listed } from '../../../bookings/booking-words.ts';
+import { listed } from '../../../ui/booking-words.ts';
 import { partsMax } from '../../../bookings/together.ts';
 import { words } from './words.ts';
 

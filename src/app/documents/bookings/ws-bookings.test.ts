@@ -4,7 +4,7 @@ import type { DeviceId, DocumentId } from '../../../base/ids.ts';
 import { closingKey, closingValue } from '../../../bookings/sign-up.ts';
 import type { GroupView } from '../../../replica/group/view.ts';
 import { addBookable, addWish, readBookings } from '../../../bookings/booking-sheet.ts';
-import { datedTitle } from '../../../ui/time-span.ts';
+import { datedTitle } from '../../../base/time-span.ts';
 import { addDocument } from '../../../workspace/model/catalogue.ts';
 import { documentHref } from '../../session/route.ts';
 import { showSpace } from '../../shell.ts';

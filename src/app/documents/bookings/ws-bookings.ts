@@ -21,7 +21,7 @@ import { noPlaceList, refusedGuests, type Miss } from './no-place.ts';
 import { holdersOf, joinButton, joinItems, waitersOf, type Standing } from './people-of-line.ts';
 import { notesOn, withReply } from './sign-up.ts';
 import { conflictsOf } from './take-over.ts';
-import { listed, nextWords, noRoomWords, type WishWords } from '../../../bookings/booking-words.ts';
+import { listed, nextWords, noRoomWords, type WishWords } from '../../../ui/booking-words.ts';
 import { conflictsIn } from '../../../bookings/conflicts.ts';
 import { GroupController } from './group-controller.ts';
 import {

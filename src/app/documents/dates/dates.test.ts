@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { datedTitle, decodeSpan, encodeSpan, showSpan, type Dated } from '../../../ui/time-span.ts';
+import { datedTitle, decodeSpan, encodeSpan, showSpan, type Dated } from '../../../base/time-span.ts';
 import { readCalendar, writeCalendar } from './icalendar.ts';
 import { spanAsJson, spanInJson } from './json.ts';
 import { areDates, orderIn, parseDates } from './parse.ts';

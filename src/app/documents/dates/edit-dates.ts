@@ -9,8 +9,8 @@ import {
   overlapsAmong,
   wallTime,
   type Dated,
-} from '../../../ui/time-span.ts';
-import { cleanTitle, keyOf } from '../../../ui/values.ts';
+} from '../../../base/time-span.ts';
+import { cleanTitle, keyOf } from '../../../base/values.ts';
 import type { Editing } from '../editing.ts';
 import { scopesOf, type Scheduled } from './scopes.ts';
 import { DateError, movedAlike, spanOver } from './series.ts';

@@ -2,8 +2,8 @@
 import ICAL from 'ical.js';
 import { Temporal } from 'temporal-polyfill';
 import { calendarSequence } from '../../../base/calendar-sequence.ts';
-import { wallTime, type Dated, type TimeSpan, groupDuplicates } from '../../../ui/time-span.ts';
-import { cleanTitle } from '../../../ui/values.ts';
+import { wallTime, type Dated, type TimeSpan, groupDuplicates } from '../../../base/time-span.ts';
+import { cleanTitle } from '../../../base/values.ts';
 import { DateError, datesMax } from './series.ts';
 import { words } from './words.ts';
 import { CalendarZones } from './calendar-zones.ts';

@@ -1,5 +1,5 @@
 /** Times in Peerloom's JSON (docs/protocols/documents-as-json.md). */
-import { decodeSpan, type Dated, type TimeSpan } from '../../../ui/time-span.ts';
+import { decodeSpan, type Dated, type TimeSpan } from '../../../base/time-span.ts';
 
 export function spanAsJson(span: TimeSpan | undefined): Readonly<Record<string, unknown>> {
   if (span === undefined) return {};

@@ -6,15 +6,15 @@ import {
   type ShownSpan,
   type TimeSpan,
   viewerZone,
-} from '../../../ui/time-span.ts';
-import { dateLanguage } from '../../../ui/when.ts';
+} from '../../../base/time-span.ts';
+import { pageLanguage } from '../../../ui/language.ts';
 
 const formats = new Map<string, Intl.DateTimeFormat>();
 const wholeDay = { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' } as const;
 
 /** `date`: as `2027-01-02`. */
 export function dayText(date: string, parts?: Intl.DateTimeFormatOptions): string {
-  const language = dateLanguage();
+  const language = pageLanguage().locale;
   if (parts === undefined && language === 'en-GB') return wallTime(Date.parse(date), 'UTC').day;
   const key = JSON.stringify([language, parts]);
   const format =

@@ -7,7 +7,7 @@ import { casual as american, GB as british, type ParsedResult } from 'chrono-nod
 import { casual as spanish } from 'chrono-node/es';
 import { casual as french } from 'chrono-node/fr';
 import { Temporal } from 'temporal-polyfill';
-import { monthNames, type Dated } from '../../../ui/time-span.ts';
+import { monthNames, type Dated } from '../../../base/time-span.ts';
 import { hoursIn, readHours, type HalfDay, type Hours } from './hours.ts';
 import { DateError, datesMax, spanOver } from './series.ts';
 import { words } from './words.ts';

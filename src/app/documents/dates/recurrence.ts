@@ -5,8 +5,8 @@
  */
 import ICAL from 'ical.js';
 import { Temporal } from 'temporal-polyfill';
-import type { Dated } from '../../../ui/time-span.ts';
-import { cleanTitle } from '../../../ui/values.ts';
+import type { Dated } from '../../../base/time-span.ts';
+import { cleanTitle } from '../../../base/values.ts';
 import { timeOf, type CalendarTime, type CalendarZones } from './calendar-zones.ts';
 import { DateError, datesMax, spanOf } from './series.ts';
 import { words } from './words.ts';

@@ -1,7 +1,7 @@
 /** A series is not stored. It is the later items of the same name, so it also holds for imported and older dates. */
 import type { OpId } from '../../../crdt/context.ts';
 import { countOf } from '../../../ui/quantities.ts';
-import { wallTime, type Dated } from '../../../ui/time-span.ts';
+import { wallTime, type Dated } from '../../../base/time-span.ts';
 import { dayText } from './local-dates.ts';
 
 export interface Scheduled {

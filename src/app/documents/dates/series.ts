@@ -1,6 +1,6 @@
 /** Turns wall-clock times into instants. All arithmetic is Temporal's, so clock changes are handled there. */
 import { Temporal } from 'temporal-polyfill';
-import type { TimeSpan } from '../../../ui/time-span.ts';
+import type { TimeSpan } from '../../../base/time-span.ts';
 import { words } from './words.ts';
 
 /** Input that names no dates. The message is for the person who wrote it. */

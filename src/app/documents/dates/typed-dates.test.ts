@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { datedTitle, wallTime } from '../../../ui/time-span.ts';
+import { datedTitle, wallTime } from '../../../base/time-span.ts';
 import { dayText } from './local-dates.ts';
 import { parseDates } from './parse.ts';
 import { parseSeries } from './sentence.ts';

@@ -16,8 +16,8 @@ import {
   identityOf,
   overlapsAmong,
   wallTime,
-} from '../../../ui/time-span.ts';
-import { cleanTitle } from '../../../ui/values.ts';
+} from '../../../base/time-span.ts';
+import { cleanTitle } from '../../../base/values.ts';
 import { areDates, orderIn, parseDates, type Reading, type DateOrder } from './parse.ts';
 import {
   DateError,
@@ -35,7 +35,7 @@ import type { HalfDay } from './hours.ts';
 import { dayText, localTitle } from './local-dates.ts';
 import { keyed } from 'lit/directives/keyed.js';
 import './ws-month.ts';
-import { listOf } from '../../../ui/quantities.ts';
+import { listOf } from '../../../ui/format.ts';
 
 /** With neither, the dialog begins with an empty form. */
 export interface DatesInput {

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { icons } from '../../../ui/all-icons.ts';
-import { viewerZone } from '../../../ui/time-span.ts';
+import { viewerZone } from '../../../base/time-span.ts';
 import {
   bestOf,
   countOfReply,

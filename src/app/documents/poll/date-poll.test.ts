@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../../base/ids.ts';
-import { keyOf } from '../../../ui/values.ts';
+import { keyOf } from '../../../base/values.ts';
 import { Directory } from '../../../workspace/model/people.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';

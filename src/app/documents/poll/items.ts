@@ -1,5 +1,5 @@
 import type { DocumentId } from '../../../base/ids.ts';
-import { keyOf } from '../../../ui/values.ts';
+import { keyOf } from '../../../base/values.ts';
 import { directoryOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { Party } from '../../../workspace/model/agreed.ts';

@@ -4,8 +4,8 @@
  */
 import type { OpId } from '../../../crdt/context.ts';
 import type { Document } from '../../../crdt/document/document.ts';
-import { datedTitle, type Dated } from '../../../ui/time-span.ts';
-import { cleanTitle, keyOf } from '../../../ui/values.ts';
+import { datedTitle, type Dated } from '../../../base/time-span.ts';
+import { cleanTitle, keyOf } from '../../../base/values.ts';
 import { notices } from '../../../workspace/model/agreed.ts';
 import { readResult } from '../../../workspace/model/date-poll.ts';
 import { isLive, nodeOf, restoreNode, trashNode } from '../../../workspace/model/edits.ts';

@@ -6,7 +6,7 @@ import { placesMax } from '../../../bookings/booking-sheet.ts';
 import { setOfflineSignUp } from '../../../bookings/held-tickets.ts';
 import { nobleCrypto } from '../../../sync/crypto.ts';
 import { askFor } from '../../../ui/ask.ts';
-import { spanText, type Dated } from '../../../ui/time-span.ts';
+import { spanText, type Dated } from '../../../base/time-span.ts';
 import { documentHref } from '../../session/route.ts';
 import { addSlots } from '../bookings/add-slots.ts';
 import { items } from '../bookings/items.ts';

@@ -1,5 +1,6 @@
 /** What a poll says. */
-import { countOf, listOf } from '../../../ui/quantities.ts';
+import { countOf } from '../../../ui/quantities.ts';
+import { listOf } from '../../../ui/format.ts';
 import { replyNames } from '../../../workspace/model/date-poll.ts';
 
 export const words = {

@@ -22,7 +22,7 @@ import { DocumentScreen } from '../document-screen.ts';
 import type { Step } from '../editing.ts';
 import { takesLists } from '../takes-lists.ts';
 import type { Edit } from '../../../workspace/model/edits.ts';
-import { datedTitle } from '../../../ui/time-span.ts';
+import { datedTitle } from '../../../base/time-span.ts';
 import { chooseDates, mayBeDates, editItems, takeCalendars } from '../dates/dates.ts';
 import { answerForSomeone } from './answer-for.ts';
 import { dateGrid } from './date-grid.ts';

@@ -1,6 +1,6 @@
 /** Reads a table as the slots of a sheet, or the answers of a poll. Whatever does not come in is named. */
-import { datedTitle, identityOf, viewerZone } from '../../../ui/time-span.ts';
-import { cleanTitle } from '../../../ui/values.ts';
+import { datedTitle, identityOf, viewerZone } from '../../../base/time-span.ts';
+import { cleanTitle } from '../../../base/values.ts';
 import { DateError } from '../dates/series.ts';
 import { frameOf, placesIn, plainItem, type List, type ListItem } from '../list.ts';
 import { column, type Layout, type Role, type Rows } from '../table-layout.ts';

@@ -1,5 +1,5 @@
 /** Reads the cells Date, Start and End of a row. Unlike a typed line, a cell must be understood whole: nothing is left over for a title. */
-import type { TimeSpan } from '../../../ui/time-span.ts';
+import type { TimeSpan } from '../../../base/time-span.ts';
 import { wholeDayOf } from '../cell-values.ts';
 import { hoursIn, readHours, type HalfDay, type Hours } from '../dates/hours.ts';
 import { daysIn, normalised, orderIn, tidy, type DateOrder } from '../dates/parse.ts';

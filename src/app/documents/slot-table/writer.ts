@@ -3,7 +3,7 @@ import type { DocumentId } from '../../../base/ids.ts';
 import { resourcesMax } from '../../../base/limits.ts';
 import { addBookable, readBookings } from '../../../bookings/booking-sheet.ts';
 import { fitOf, slotEdits } from '../../../bookings/dated-slots.ts';
-import { identityOf, type Dated } from '../../../ui/time-span.ts';
+import { identityOf, type Dated } from '../../../base/time-span.ts';
 import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { addAnswer, readPoll, setSeveral } from '../../../workspace/model/poll.ts';
 import { resourcesUsed } from '../../../workspace/model/sheet.ts';

@@ -5,7 +5,7 @@
 import type { DocumentId } from '../../../base/ids.ts';
 import { heldBatches, windowOf } from '../../../replica/log/concurrent-batches.ts';
 import type { Replica } from '../../../replica/replica.ts';
-import { keyOf } from '../../../ui/values.ts';
+import { keyOf } from '../../../base/values.ts';
 import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { isNoteOf } from '../../../workspace/model/note-ids.ts';
 import { duplicateStarts } from '../../../workspace/model/notes.ts';

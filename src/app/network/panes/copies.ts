@@ -5,7 +5,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { ReplicaId } from '../../../base/ids.ts';
 import { initialsOf, nameOf } from '../../../ui/names.ts';
-import { hueClass } from '../../../ui/hues.ts';
+import { hueClass } from '../../../base/hue-class.ts';
 import { logsOf } from '../logs.ts';
 import { copyWords } from '../network-words.ts';
 import '../ws-weave.ts';

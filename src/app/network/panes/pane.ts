@@ -4,7 +4,7 @@ import type { ReplicaId } from '../../../base/ids.ts';
 import type { PeerStatus } from '../../../replica/status.ts';
 import type { Person, SpaceSession } from '../../session/space-session.ts';
 import type { Profile } from '../../../replica/peers/profile.ts';
-import { duration } from '../../../ui/quantities.ts';
+import { duration } from '../../../ui/format.ts';
 import type { SessionView } from '../../session/session-controller.ts';
 import type { NetworkSample } from '../network-controller.ts';
 

@@ -3,7 +3,7 @@
  * against.
  */
 import type { Knowledge, Verdict } from '../../../experiment/recording.ts';
-import { listed } from '../../../bookings/booking-words.ts';
+import { listed } from '../../../ui/booking-words.ts';
 import type { Played } from './verdicts.ts';
 
 export function judgeTexts({ knowledge, beginsMs, experiment }: Played): readonly Verdict[] {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { dayOf, timeOf, whenOf } from './when.ts';
+import { dayOf, timeOf, whenOf } from './format.ts';
 
 const at = (year: number, month: number, day: number, hour = 18, minute = 40) =>
   new Date(year, month - 1, day, hour, minute).getTime();

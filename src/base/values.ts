@@ -2,14 +2,13 @@
  * Reads the values of a document in the form that the screens need. Its authors may have written
  * anything.
  */
-import type { Value } from '../crdt/value.ts';
-import { plainLine } from '../base/plain-line.ts';
+import { plainLine } from './plain-line.ts';
 
 /** A title, the name of a column, or an answer: one line, in UTF-16 units. */
 export const titleLengthMax = 200;
 
 /** One line without control characters, which could make one name read as another. */
-export function cleanTitle(value: Value | undefined): string {
+export function cleanTitle(value: unknown): string {
   if (typeof value !== 'string') return '';
   const clean = plainLine(value.slice(0, 4 * titleLengthMax).replace(/[\t\n\r]+/g, ' '));
   return clean.length <= titleLengthMax
@@ -18,7 +17,7 @@ export function cleanTitle(value: Value | undefined): string {
 }
 
 /** Text of several lines. */
-export function textValue(value: Value | undefined, lengthMax: number): string {
+export function textValue(value: unknown, lengthMax: number): string {
   return typeof value === 'string' ? value.slice(0, lengthMax) : '';
 }
 

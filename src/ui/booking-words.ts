@@ -6,10 +6,10 @@ import { resourcesMax } from '../base/limits.ts';
 import type { DeviceId } from '../base/ids.ts';
 import type { WishState } from '../replica/group/client.ts';
 import type { GroupView, RecoveryRefusal } from '../replica/group/view.ts';
-import type { Wish } from './booking-sheet.ts';
-import { nameOf } from '../ui/names.ts';
-import type { Tone } from '../ui/pill-words.ts';
-import { countOf } from '../ui/quantities.ts';
+import type { Wish } from '../bookings/booking-sheet.ts';
+import { nameOf } from './names.ts';
+import type { Tone } from './pill-words.ts';
+import { countOf } from './quantities.ts';
 
 export interface WishWords {
   readonly tone: Tone;

@@ -4,7 +4,6 @@
  *
  * A dated item also has its time in its title, which is all that older versions show.
  */
-import type { Value } from '../crdt/value.ts';
 import { cleanTitle, titleLengthMax } from './values.ts';
 
 export interface TimeSpan {
@@ -101,11 +100,15 @@ export function showSpan(
   return { date, day, hours, elsewhere: `${weekday}${there.time} in ${cityOf(zone)}` };
 }
 
-/** `Sat 2 Jan 2027, 09:00–10:00 (Berlin)` */
-export function spanText(span: TimeSpan): string {
-  const { day, hours } = showSpan(span, span.zone);
-  if (!span.isAllDay) return `${day}, ${hours} (${cityOf(span.zone)})`;
-  return hours.replace('All day', day).replace('Until', `${day} to`);
+/** `Sat 2 Jan 2027, 09:00–10:00 (Berlin)`. It is stored, so it is the same in every language and version. */
+export function spanText({ startMs, endMs, zone, isAllDay }: TimeSpan): string {
+  const first = wallTime(startMs, zone);
+  const last = wallTime(Math.max(startMs, endMs - 1), zone);
+  const isOneDay = last.date === first.date;
+  if (isAllDay) return isOneDay ? first.day : `${first.day} to ${last.day}`;
+  const end = wallTime(endMs, zone);
+  const hours = isOneDay ? `${first.time}–${end.time}` : `${first.time} to ${end.day}, ${end.time}`;
+  return `${first.day}, ${hours} (${cityOf(zone)})`;
 }
 
 export function datedTitle(dated: Dated): string {
@@ -115,7 +118,7 @@ export function datedTitle(dated: Dated): string {
 }
 
 /** The value `when` of a node. Its last element is the part of the title that says the same. */
-export const encodeSpan = (span: TimeSpan): Value => [
+export const encodeSpan = (span: TimeSpan): (string | number | boolean)[] => [
   span.startMs,
   span.endMs,
   span.zone,
@@ -123,8 +126,8 @@ export const encodeSpan = (span: TimeSpan): Value => [
   spanText(span),
 ];
 
-export function decodeSpan(value: Value | undefined, title: string): Dated | undefined {
-  const [startMs, endMs, zone, isAllDay, text] = Array.isArray(value) ? (value as readonly Value[]) : [];
+export function decodeSpan(value: unknown, title: string): Dated | undefined {
+  const [startMs, endMs, zone, isAllDay, text] = Array.isArray(value) ? (value as readonly unknown[]) : [];
   if (typeof startMs !== 'number' || typeof endMs !== 'number' || typeof zone !== 'string') return undefined;
   if (!Number.isInteger(startMs) || !Number.isInteger(endMs) || zone.length > 64) return undefined;
   if (startMs < 0 || endMs < startMs || endMs > instantMsMax) return undefined;

@@ -1,0 +1,120 @@
+/**
+ * Dates, times, numbers and lists in the page's locale. Nothing that is stored comes from here.
+ *
+ * A time of writing was read from someone's clock, which may be in another year. So "today 04:12" is
+ * said only if it can have been today, and a time ahead of our own clock is shown with its whole date.
+ */
+import { clockDriftMaxMs } from '../base/limits.ts';
+import { words } from './format-words.ts';
+import { cachedIntl, dateFormat, numberFormat } from './intl-cache.ts';
+
+export const numberOf = (value: number, decimals = 0): string =>
+  numberFormat({ minimumFractionDigits: decimals, maximumFractionDigits: decimals }).format(value);
+
+/** `share`: from 0 to 1. */
+export const percentOf = (share: number): string => numberFormat({ style: 'percent' }).format(share);
+
+/** `40 ms`, `0.4 s`, `12 s`, `3 min`, `2 h`, `5 days`, `25 years`. */
+export function duration(ms: number): string {
+  if (ms < 99.5) return words.milliseconds(numberOf(Math.max(1, ms)));
+  const seconds = ms / 1000;
+  if (seconds < 89.5) return words.seconds(numberOf(seconds, seconds < 9.95 ? 1 : 0));
+  const minutes = Math.round(seconds / 60);
+  if (minutes < 90) return words.minutes(numberOf(minutes));
+  const hours = Math.round(minutes / 60);
+  if (hours < 48) return words.hours(numberOf(hours));
+  const days = Math.round(hours / 24);
+  return days < 730 ? words.days(days) : words.years(Math.round(days / 365.25));
+}
+
+/** The same without tenths, for things that last. */
+export const wholeDuration = (ms: number): string =>
+  ms < 9950 ? words.seconds(numberOf(Math.max(1, ms / 1000))) : duration(ms);
+
+const byteUnits = ['kilobyte', 'megabyte', 'gigabyte', 'terabyte'];
+
+/** `512 bytes`, `1.5 kB`, `20 MB`. */
+export function bytesOf(bytes: number): string {
+  const power = byteUnits.filter((_, at) => bytes >= 1000 ** (at + 1)).length;
+  if (power === 0) return words.bytes(Math.round(bytes));
+  const size = bytes / 1000 ** power;
+  const decimals = size < 10 ? 1 : 0;
+  return numberFormat({
+    style: 'unit',
+    unit: byteUnits[power - 1],
+    minimumFractionDigits: decimals,
+    maximumFractionDigits: decimals,
+  }).format(size);
+}
+
+const listFormat = cachedIntl(
+  (locale, options?: Intl.ListFormatOptions) => new Intl.ListFormat(locale, options),
+);
+const listOptions = { and: { type: 'conjunction' }, or: { type: 'disjunction' } } as const;
+
+/** `Ana, Bo and Cy`; with `comma`, `Ana, Bo, Cy`. */
+export const wholeListOf = (items: readonly string[], joint: 'and' | 'or' | 'comma' = 'and'): string =>
+  joint === 'comma' ? items.join(', ') : listFormat(listOptions[joint]).format(items);
+
+/** The same up to three names, and then `Ana, Bo and 3 others`. */
+export const listOf = (names: readonly string[], joint: 'and' | 'or' = 'and'): string =>
+  wholeListOf(names.length > 3 ? [...names.slice(0, 2), words.others(names.length - 2)] : names, joint);
+
+const dayMs = 24 * 60 * 60 * 1000;
+
+export function formatDate(at: Date | number, options: Intl.DateTimeFormatOptions): string {
+  // Another device's clock can be beyond what a Date holds, and Intl throws at that.
+  return Number.isNaN(new Date(at).getTime()) ? '?' : dateFormat(options).format(at);
+}
+
+/** `18:40` or `6:40 PM`. */
+export const clockOf = (at: Date | number): string => formatDate(at, { timeStyle: 'short' });
+/** `3 November 2026`. */
+export const dateOf = (at: Date | number): string => formatDate(at, { dateStyle: 'long' });
+const dateAndTime = (at: Date): string => words.dateAndTime(dateOf(at), clockOf(at));
+
+/** How many midnights lie between the two times; negative if `atMs` is ahead of now. */
+function daysBetween(atMs: number, nowMs: number): number {
+  const at = atMs > nowMs && atMs - nowMs <= clockDriftMaxMs ? nowMs : atMs;
+  if (at > nowMs) return -1;
+  // Twice a year a day has 23 or 25 hours.
+  return Math.round((new Date(nowMs).setHours(0, 0, 0, 0) - new Date(at).setHours(0, 0, 0, 0)) / dayMs);
+}
+
+/** `today`, `yesterday`, `Tuesday`; undefined if only the date is clear, as in another year. */
+function dayName(atMs: number, nowMs: number): string | undefined {
+  const days = daysBetween(atMs, nowMs);
+  const [at, now] = [new Date(atMs), new Date(nowMs)];
+  if (days === 0) return words.today();
+  if (days < 0 || days > 6 || at.getFullYear() !== now.getFullYear()) return undefined;
+  return days === 1 ? words.yesterday() : formatDate(at, { weekday: 'long' });
+}
+
+/** `today`, `Tuesday`, `3 November 2026`. */
+export function dayOf(atMs: number, nowMs = Date.now()): string {
+  return dayName(atMs, nowMs) ?? dateOf(new Date(atMs));
+}
+
+/** `today`, `on Tuesday`, `on 3 November 2026`. */
+export function onDay(atMs: number, nowMs = Date.now()): string {
+  const name = dayName(atMs, nowMs);
+  if (name === undefined) return words.onDate(dateOf(atMs));
+  return daysBetween(atMs, nowMs) > 1 ? words.onWeekday(name) : name;
+}
+
+/**
+ * `today 18:40`, `Tuesday 18:40`, `3 November 2026`; `14 March 2051, 18:40` for a time that
+ * someone's clock put ahead of ours.
+ */
+export function whenOf(atMs: number, nowMs: number): string {
+  const at = new Date(atMs);
+  const name = dayName(atMs, nowMs);
+  if (name !== undefined) return words.dayAndTime(name, clockOf(at));
+  return daysBetween(atMs, nowMs) > 6 ? dateOf(at) : dateAndTime(at);
+}
+
+/** `18:40`, if it is read on the same day; otherwise with its date. The time may lie ahead. */
+export function timeOf(atMs: number, nowMs: number): string {
+  const at = new Date(atMs);
+  return at.toDateString() === new Date(nowMs).toDateString() ? clockOf(at) : dateAndTime(at);
+}

@@ -22,12 +22,15 @@ function parentOf(tree: RunTree, run: number): number {
   return agent === 0 ? ROOT : tree.agents.at(agent).find(parentCounter[run] ?? 0);
 }
 
+interface Sibling extends Stretch {
+  /** Where it would be if it sorted first. */
+  readonly fork: number;
+  /** What it was typed in front of is deleted, as the line's own break is when the next line moves away. */
+  readonly isLoose: boolean;
+}
+
 /** The texts that sort behind `run`, and were inserted at the same place and time as it or its author's text since `lineStart`. */
-function* laterSiblingsOf(
-  tree: RunTree,
-  run: number,
-  lineStart: number,
-): Generator<Stretch & { readonly fork: number }> {
+function* laterSiblingsOf(tree: RunTree, run: number, lineStart: number): Generator<Sibling> {
   const { runs, blocks } = tree;
   const endOf = (last: number): number => blocks.startOf(last) + (runs.visible[last] ?? 0);
   for (
@@ -39,13 +42,19 @@ function* laterSiblingsOf(
       (runs.hang[own] === LEFT ? runs.left : runs.right)[parentOf(tree, own)] ?? 0,
     );
     if (siblings.at(-1) === own) continue;
-    const ends = siblings.slice(siblings.indexOf(own)).map(sibling => endOf(tree.lastOf(sibling)));
+    const lasts = siblings.slice(siblings.indexOf(own)).map(sibling => tree.lastOf(sibling));
     // What replaces a typo hangs to the left of its tombstone.
     let first = own;
     while (runs.left[first] !== 0) first = runs.children(runs.left[first] ?? 0)[0] ?? ROOT;
     const fork = blocks.startOf(first);
-    if (fork > lineStart)
-      for (const [n, to] of ends.slice(1).entries()) yield { from: ends[n] ?? to, to, fork };
+    if (fork <= lineStart) continue;
+    for (const [n, last] of lasts.slice(1).entries())
+      yield {
+        from: endOf(lasts[n] ?? last),
+        to: endOf(last),
+        fork,
+        isLoose: runs.visible[blocks.nextOf(last)] === 0,
+      };
   }
 }
 
@@ -62,8 +71,8 @@ export function rejoinLineEnd(page: PageSession, lineBreak: OpId): void {
       .at(-1) ?? '';
   if (isRow(lead)) return;
   const run = tree.agents.find(lineBreak.replicaId, lineBreak.counter);
-  for (const { from, to, fork } of laterSiblingsOf(tree, run, place.at - lead.length)) {
-    const [words = ''] = text.slice(from, to + 1).split('\n', 1);
+  for (const { from, to, fork, isLoose } of laterSiblingsOf(tree, run, place.at - lead.length)) {
+    const [words = ''] = text.slice(from, isLoose ? to : to + 1).split('\n', 1);
     const endsLine = words !== '' && from + words.length <= to && !isRow(words);
     // Behind the other person's words, only what brings its own separator.
     const fits = fork === place.at || /^[ ,.;:]/.test(words);

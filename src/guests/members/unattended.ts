@@ -16,7 +16,7 @@ import { readGuests } from './records.ts';
 import { serveGuests } from './serve.ts';
 import { linkKeysOf } from './views.ts';
 
-/** Longer than any timer of a desk. A request that is open after that waits for a person or a ticket. */
+/** Longer than any timer of a desk. A request that is open after that is left for the next visit. */
 const blockedAfterMs = 12_000;
 /** A decision can lead to another request, as when a waiting list moves up. */
 const followUpMs = 500;
@@ -68,7 +68,7 @@ function recordedDecisions({ driver, spaceId }: SpaceRuntime): Decisions {
   return { wish: name => record.wish(name), owners: resource => record.owners(resource, new Map()) };
 }
 
-/** Waits while the only voter works through the requests. False if it did not come to lead, or its disk is behind. */
+/** Waits while the only voter works through the requests. False if it did not come to lead, one is still open, or its disk is behind. */
 async function decideAlone(
   runtime: SpaceRuntime,
   bookings: BookingService,
@@ -84,5 +84,6 @@ async function decideAlone(
   const advances = (ms: number, count = group.machine?.changedWishes.length): Promise<boolean> =>
     within(platform, ms, driver, () => group.machine?.changedWishes.length !== count);
   while ((await advances(followUpMs)) || (isAwaited() && (await advances(blockedAfterMs)))) continue;
+  if (isAwaited()) return false;
   return group.hasStored(group.member?.status().lastIndex ?? 0) && runtime.replica.group === group;
 }

@@ -8,7 +8,7 @@ import { idAt } from '../../../crdt/text/id-range.ts';
 import { readRoles } from '../../editor/markup/read.ts';
 import { isOnePrefix } from '../../editor/markup/restore-blocks.ts';
 import { assign, spanOf, textOf, type Role, type Roles, type Unit } from '../../editor/markup/roles.ts';
-import { after, isIn, isUndo, viewOf, type Char, type Edit, type Version } from './weave.ts';
+import { after, editsOf, isIn, isUndo, viewOf, type Char, type Edit, type Version } from './weave.ts';
 
 /** Letters that are typed among letters change no role. */
 const sign = /[\n*_~`[\]()\\#>+\-.:|]/;
@@ -65,9 +65,9 @@ function turnsOf(chars: readonly Char[]): Turn[] {
 }
 
 /** The character that each restored one stands for. */
-export function originalsIn(chars: readonly Char[], edits: readonly Edit[]): Map<Unit, Char> {
+export function originalsIn(chars: readonly Char[]): Map<Unit, Char> {
   const originals = new Map<Unit, Char>();
-  const restores = edits.flatMap(({ ops }) => ops.filter(op => op.type === 'restore'));
+  const restores = editsOf(chars).flatMap(({ ops }) => ops.filter(op => op.type === 'restore'));
   const byId = new Map(restores.length > 0 ? chars.map(char => [opKey(char.id), char]) : []);
   for (const { id, ranges } of restores) {
     let offset = -ranges.reduce((sum, { length }) => sum + length, 0);
@@ -167,11 +167,7 @@ function replay(
 export function authoredRoles(chars: readonly Char[]): Roles {
   const roles = readRoles(viewOf(chars, () => false));
   const former: Roles = new Map();
-  const turns = turnsOf(chars);
-  const originals = originalsIn(
-    chars,
-    turns.map(({ first }) => first),
-  );
+  const originals = originalsIn(chars);
   const fences = chars.flatMap(({ text }, at) =>
     /[`~]/.test(text) &&
     chars[at + 3]?.text !== text &&
@@ -180,7 +176,7 @@ export function authoredRoles(chars: readonly Char[]): Roles {
       ? at
       : [],
   );
-  for (const turn of turns) {
+  for (const turn of turnsOf(chars)) {
     const version = after(turn.last);
     const around = (
       from: number,

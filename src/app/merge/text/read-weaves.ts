@@ -3,10 +3,12 @@ import { Text as Lines } from '@codemirror/state';
 import type { DocumentId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import { runsOf } from '../../../crdt/text/deleted-text.ts';
+import { idAt } from '../../../crdt/text/id-range.ts';
 import type { TextOp } from '../../../crdt/text/messages.ts';
 import type { Text } from '../../../crdt/text/text.ts';
 import { clocksOf } from '../../../replica/log/concurrent-batches.ts';
 import type { Replica } from '../../../replica/replica.ts';
+import { placeOfCharacter } from '../../../space/tables/labels.ts';
 import { marksOf, prefixOf } from '../../../workspace/text/line-marks.ts';
 import { fenceOf, withContext } from '../../editor/markup/layout.ts';
 import { readRoles } from '../../editor/markup/read.ts';
@@ -53,17 +55,6 @@ export function editsIn(window: Batches, log: Replica): ReadonlyMap<DocumentId, 
 const charsOf = (op: TextOp): readonly [OpId, number] =>
   op.type === 'delete' ? [op.target, op.length] : [op.id, op.type === 'insert' ? op.text.length : 0];
 
-/** Unlike `Text.indexOf`, it does not follow a character that was restored. */
-function positionOf(
-  { tree: { agents, blocks, runs } }: Text,
-  { replicaId, counter }: OpId,
-  offset: number,
-): number | undefined {
-  const run = agents.find(replicaId, counter + offset);
-  if (run < 0) return undefined;
-  return blocks.startOf(run) + (runs.visible[run] === 0 ? 0 : counter + offset - (runs.start[run] ?? 0));
-}
-
 interface Region {
   readonly from: number;
   to: number;
@@ -95,8 +86,8 @@ function regionsOf(text: Text, whole: string, edits: readonly Edit[]): Region[] 
     code.find(({ from, to }) => from <= at && at <= to) ?? { from: at, to: at };
   const touched = edits.flatMap(edit =>
     edit.ops.map(charsOf).flatMap(([id, length]) => {
-      const first = positionOf(text, id, 0);
-      const last = positionOf(text, id, length - 1);
+      const first = placeOfCharacter(text, id)?.at;
+      const last = placeOfCharacter(text, idAt(id, Math.max(0, length - 1)))?.at;
       if (length === 0 || first === undefined || last === undefined) return [];
       const { from, to } = withContext(lines, {
         from: Math.min(first, last),
@@ -142,7 +133,7 @@ const restoresDigits = (edit: Edit): boolean =>
 /** Someone who paused after a space has typed on, up to another person's word. */
 const reachesOthersWord = (text: Text, { ops, replicaId }: Edit): boolean =>
   ops.some(op => {
-    const at = op.type === 'insert' ? positionOf(text, op.id, op.text.length - 1) : undefined;
+    const at = op.type === 'insert' ? placeOfCharacter(text, idAt(op.id, op.text.length - 1))?.at : undefined;
     if (at === undefined || !/^\S[\p{L}\p{N}]/u.test(text.slice(at, at + 2))) return false;
     return text.tree.agentOf(text.tree.blocks.locate(at + 1)).replicaId !== replicaId;
   });
@@ -152,14 +143,6 @@ export interface Weave {
   readonly chars: readonly Char[];
   /** The same lines with only the edits since the authors parted. A character has the same `id` object in both. */
   readonly recent: readonly Char[];
-}
-
-/** The runs of which these edits deleted something. */
-function runsDeletedBy({ tree }: Text, edits: readonly Edit[]): Set<number> {
-  const runs = new Set<number>();
-  for (const deletion of edits.flatMap(({ ops }) => deletionsIn(ops)))
-    for (const { run } of runsOf(tree, deletion)) runs.add(run);
-  return runs;
 }
 
 /** The visible characters, and the tombstones in the runs `deleted`. An old page has millions of other tombstones. */
@@ -246,7 +229,8 @@ export function weavesOf(
     .flatMap(region => [...region.edits])
     .reduce((least, { order }) => Math.min(least, order), Infinity);
   const since = rounds.find(round => round.some(({ order }) => order === first))?.[0]?.order ?? first;
-  const deleted = runsDeletedBy(text, [...history(), ...edits]);
+  const deletions = deletionsIn([...history(), ...edits].flatMap(({ ops }) => ops));
+  const deleted = new Set(deletions.flatMap(range => runsOf(text.tree, range)).map(({ run }) => run));
   // A restored passage is read as a whole, which takes in the tombstones that it stands for.
   let bare = regionsOf(text, whole, [...suspects, ...history().filter(isUndo)])
     .flatMap(wide => {
@@ -293,13 +277,8 @@ function readDeleted(chars: readonly Char[], log: Replica, note: (op: TextOp) =>
   for (let place = log.delivered.length - 1; place >= 0 && missing.size > 0; place--) {
     const batch = log.delivered.at(place);
     if (batch === undefined) {
-      const inserts = olderInserts(
-        log,
-        [...missing.values()]
-          .flat()
-          .filter(({ text }) => text === '')
-          .map(({ id }) => id),
-      );
+      const unread = [...missing.values()].flat().flatMap(({ text, id }) => (text === '' ? id : []));
+      const inserts = olderInserts(log, unread);
       for (const op of inserts ?? []) note(op);
       return inserts !== undefined;
     }

@@ -1,10 +1,10 @@
 /** Two people replaced "120" at once, and the text holds "180". If the other one undoes, it must not read "120180". */
 import { originalsIn } from './authored-roles.ts';
-import { areConcurrent, editsOf, shownOf, split, type Char, type Edit } from './weave.ts';
+import { areConcurrent, shownOf, split, type Char, type Edit } from './weave.ts';
 
 /** The digits that an undo has put back beside those with which someone else had replaced them. */
 export function undoneRivals(chars: readonly Char[]): Char[] {
-  const originals = originalsIn(chars, editsOf(chars));
+  const originals = originalsIn(chars);
   if (originals.size === 0) return [];
   return split(shownOf(chars), ({ text }) => !/\p{N}/u.test(text)).flatMap(({ chars: number }) => {
     const hasReplaced = (edit: Edit): boolean => number.some(({ insertedBy }) => insertedBy === edit);

@@ -12,7 +12,7 @@ import { consumerBundle } from './scripts/build/consumer-bundle.mjs';
 import { downloadsOf, guestPageOf } from './scripts/build/sizes.mjs';
 import { copyOrBuild } from './scripts/test/libraries.mjs';
 
-const { firstPage, offlineCopy, largestFeature, lab } = downloadsOf('dist');
+const { firstPage, offlineCopy, catalogues, largestFeature, lab } = downloadsOf('dist');
 
 const project = mkdtempSync(join(tmpdir(), 'peerloom-sizes-'));
 process.on('exit', () => rmSync(project, { recursive: true, force: true }));
@@ -38,6 +38,7 @@ export default [
   ofApp('first editable page', firstPage, 348),
   ofApp('offline copy', offlineCopy, 1700),
   ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 260),
+  ...catalogues.map(file => ofApp(file, [file], 60)),
   ofApp('Lab', lab, 1470),
   ofApp('guest page', guestPageOf('dist'), 80),
   await ofExport('space', 'openSpace', 195),

@@ -51,7 +51,7 @@ const PAGE_MODULES = [
 const PAGE_ASSETS = /^index\.html$|^icon\.svg$|\.css$|\/courier\.worker-|-latin-wght-normal-/;
 /** Fonts beyond Latin are cached when somebody first writes in them. The Lab has its own worker. */
 const CACHED =
-  /^(?!(?:assets\/)?lab[-.]|sw\.js$).*(?:\.(?:js|css|html|svg|png|webmanifest)|-latin-.*\.woff2)$/;
+  /^(?!(?:assets\/)?lab[-.]|sw\.js$).*(?:\.(?:js|json|css|html|svg|png|webmanifest)|-latin-.*\.woff2)$/;
 
 function chunksOfPage(bundle: Rolldown.OutputBundle): Set<string> {
   const chunks = Object.values(bundle).filter(file => file.type === 'chunk');
@@ -110,6 +110,8 @@ export function serviceWorker(): Plugin {
         const revision = url.startsWith('assets/')
           ? 'null'
           : `"${createHash('md5').update(bytes).digest('hex')}"`;
+        const language = /\/catalogue-app-([a-z]+)-/.exec(url)?.[1];
+        if (language !== undefined) return `{url:"${url}",revision:null,language:"${language}"}`;
         return `{url:"${url}",revision:${revision}${ofPage.has(url) || PAGE_ASSETS.test(url) ? '' : ',later:true'}}`;
       });
       writeFileSync(join(dir, 'sw.js'), `const appFiles=[${entries.join(',')}];\n${await workerCode()}`);

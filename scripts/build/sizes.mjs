@@ -20,7 +20,7 @@ function kindOf(from, call, name) {
 
 /**
  * @param {string} folder the build
- * @returns {Record<'firstPage' | 'offlineCopy' | 'largestFeature' | 'lab', string[]>} paths in `folder`
+ * @returns {Record<'firstPage' | 'offlineCopy' | 'catalogues' | 'largestFeature' | 'lab', string[]>} paths in `folder`
  */
 export function downloadsOf(folder) {
   const read = file => readFileSync(join(folder, file), 'utf8');
@@ -30,7 +30,9 @@ export function downloadsOf(folder) {
     if (files.length === 0) throw new Error(`${worker} lists no files to cache.`);
     return [...new Set([worker, ...files])];
   };
-  const offlineCopy = cachedBy('sw.js');
+  // A device has at most one of them.
+  const catalogues = cachedBy('sw.js').filter(file => file.startsWith('assets/catalogue-app-'));
+  const offlineCopy = cachedBy('sw.js').filter(file => !catalogues.includes(file));
   const code = offlineCopy.filter(file => /^index\.html$|^assets\/.*\.(?:js|css)$/.test(file));
   const edgesOf = file =>
     [...read(file).replace(PRELOADS, '').matchAll(REFERENCE)]
@@ -57,7 +59,7 @@ export function downloadsOf(folder) {
     .filter(file => !firstPage.includes(file))
     .map(file => reachable(file, ['static', 'worker'], firstPage))
     .sort((a, b) => sizeOf(b) - sizeOf(a));
-  return { firstPage, offlineCopy, largestFeature, lab: cachedBy('lab-sw.js') };
+  return { firstPage, offlineCopy, catalogues, largestFeature, lab: cachedBy('lab-sw.js') };
 }
 
 /** The guests' page with all that it loads, at once or later. */

@@ -1,5 +1,5 @@
 /**
- * The page's language and its catalogue (docs/languages.md).
+ * The page's language and its catalogue (docs/adr/0113-messages.md).
  *
  * It is English until `loadLanguage()` resolves, and never changes afterwards: choosing another one
  * reloads the page. So modules may build tables of text at their top level, if they are evaluated

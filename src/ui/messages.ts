@@ -1,5 +1,5 @@
 /**
- * Messages in ICU MessageFormat, formatted by FormatJS (docs/languages.md).
+ * Messages in ICU MessageFormat, formatted by FormatJS (docs/adr/0113-messages.md).
  *
  * Only words files call these, with a literal id, literal English and an object literal of values.
  * The build replaces each id by its index in the catalogues, and parses the English beforehand.

@@ -11,6 +11,7 @@ import { safeHref } from '../../workspace/export/safe-href.ts';
 import { groupsOf, isTypewritten, shape } from './foreign-tree.ts';
 import { styleOf, treeOf } from './html-tree.ts';
 import { writeMarkdown, type Image, type Node } from './write-markdown.ts';
+import { words as pasteWords } from './words.ts';
 
 /** A picture as the HTML names it: `data:`, `https:`, `file:`, or a path beside the file. */
 export interface NamedPicture {
@@ -151,12 +152,12 @@ async function placed(
   if (taken !== undefined)
     return taken.flatMap((address, n): Node[] => [
       ...(n === 0 ? [] : [{ type: 'break' } as const]),
-      { type: 'image', url: address, alt: words || 'Picture' },
+      { type: 'image', url: address, alt: words || pasteWords.unnamedPicture },
     ]);
   const href = safeHref(url);
   if (href !== undefined) {
     count.linked++;
-    return [{ type: 'image', url: href, alt: words || 'Picture' }];
+    return [{ type: 'image', url: href, alt: words || pasteWords.unnamedPicture }];
   }
   count.missing++;
   return words === '' ? [] : [{ type: 'text', value: words }];

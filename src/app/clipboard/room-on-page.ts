@@ -6,6 +6,8 @@ import { Prec, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { holdsPictures, pictureAddress } from './clip.ts';
 import { pageLengthMax } from '../documents/markdown-files.ts';
+import { words } from './words.ts';
+import { numberOf } from '../../ui/format.ts';
 
 /** People can still write on a page that is already longer: this much counts as typing. */
 const typedMax = 1000;
@@ -19,17 +21,15 @@ function lengthOf(data: DataTransfer | null): number {
   return files.reduce((sum, { size }) => sum + size, 0);
 }
 
-const millions = (units: number): string => `${(units / 1e6).toFixed(units < 1e7 ? 1 : 0)} million`;
+const millions = (units: number): string => numberOf(units / 1e6, units < 1e7 ? 1 : 0);
 
 /** `say`: tells the person who writes. */
-export function roomOnPage(say: (words: string) => void): Extension {
+export function roomOnPage(say: (message: string) => void): Extension {
   const refuses = (data: DataTransfer | null, { state }: EditorView): boolean => {
     const length = lengthOf(data);
     const all = state.doc.length + length;
     if (length <= typedMax || all <= pageLengthMax) return false;
-    say(
-      `Nothing was added: with it this page would have ${millions(all)} characters, and ${millions(pageLengthMax)} is the most that stays quick to write on. Add it in parts, on several pages.`,
-    );
+    say(words.tooLong(millions(all), millions(pageLengthMax)));
     return true;
   };
   return Prec.highest(

@@ -1,17 +1,31 @@
 /** What is said when people paste. */
-import { countOf } from '../../ui/quantities.ts';
+import { t } from '../../ui/messages.ts';
 
 export const words = {
-  reading: 'Pasting…',
-  picture: (n: number, count: number): string =>
-    count === 1 ? 'Adding the picture…' : `Adding picture ${String(n)} of ${String(count)}…`,
+  reading: t('clipboard.reading', 'Pasting…'),
+  picture: (at: number, count: number): string =>
+    t('clipboard.picture', '{count, plural, one {Adding the picture…} other {Adding picture {at} of #…}}', {
+      at,
+      count,
+    }),
+  unnamedPicture: t('clipboard.unnamedPicture', 'Picture'),
   linked: (count: number): string =>
-    count === 1
-      ? 'A picture stays a link, because the clipboard held only its address. To add it here, copy that picture alone and paste it.'
-      : `${countOf(count, 'picture')} stay links, because the clipboard held only their addresses. To add one here, copy it alone and paste it.`,
+    t(
+      'clipboard.linked',
+      '{count, plural, one {A picture stays a link, because the clipboard held only its address. To add it here, copy that picture alone and paste it.} other {# pictures stay links, because the clipboard held only their addresses. To add one here, copy it alone and paste it.}}',
+      { count },
+    ),
   missing: (count: number): string =>
-    count === 1
-      ? 'A picture is missing, because the clipboard didn’t hold it. Copy that picture alone and paste it.'
-      : `${countOf(count, 'picture')} are missing, because the clipboard didn’t hold them. Copy each alone and paste it.`,
-  failed: 'That didn’t work. Reload the page and try again.',
-} as const;
+    t(
+      'clipboard.missing',
+      '{count, plural, one {A picture is missing, because the clipboard didn’t hold it. Copy that picture alone and paste it.} other {# pictures are missing, because the clipboard didn’t hold them. Copy each alone and paste it.}}',
+      { count },
+    ),
+  tooLong: (millions: string, millionsMax: string): string =>
+    t(
+      'clipboard.tooLong',
+      'Nothing was added: with it this page would have {millions} million characters, and {millionsMax} million is the most that stays quick to write on. Add it in parts, on several pages.',
+      { millions, millionsMax },
+    ),
+  failed: t('clipboard.failed', 'That didn’t work. Reload the page and try again.'),
+};

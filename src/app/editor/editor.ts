@@ -20,13 +20,14 @@ import { freshText, markedPage } from './fresh-text.ts';
 import { heldOf, pagePlace, shownPlace } from '../../space/codemirror/held-changes.ts';
 import { markdownKeys } from './markdown-keys.ts';
 import { markdown } from './markdown.ts';
-import { remoteCursors } from '../../space/codemirror/remote-cursors.ts';
+import { caretNames, remoteCursors } from '../../space/codemirror/remote-cursors.ts';
 import { editorExtensions, spaceAbove } from './setup.ts';
 import { SteadyView, type Stand } from './steady-view.ts';
 import { dispatchTo, tablesOf } from './table-binding.ts';
 import { markdownIn } from './transfer/copy.ts';
 import './ws-note.ts';
 import { marksOf } from '../../workspace/text/line-marks.ts';
+import { nameOf } from '../../ui/names.ts';
 
 export interface PageEditor {
   /** For code in separate chunks. It is replaced if the look becomes plainer. */
@@ -141,6 +142,7 @@ export function openEditor(options: PageEditorOptions): PageEditor {
         extensions,
         look.preview,
         remoteCursors,
+        caretNames.of(nameOf),
         freshText,
         markedPage.of(page),
         caretPlace(page),

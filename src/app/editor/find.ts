@@ -22,6 +22,7 @@ import { isReplaceable, matchesIn, replacing, type Query } from './matches.ts';
 import { focusCaret } from './preview/cell-editor.ts';
 import { cellMarks } from './preview/cell-marks.ts';
 import { shownIn } from './shown.ts';
+import { findWords } from './words.ts';
 
 /** Nobody counts further, and counting takes time on a long page. */
 const countMax = 1000;
@@ -80,10 +81,11 @@ const search: StateField<Search> = StateField.define<Search>({
 /** `3 of 12`; which one is selected, if one is. */
 function countIn(state: EditorState): string {
   const { text, matches } = state.field(search);
-  if (matches.length === 0) return text === '' ? '' : 'None';
+  if (matches.length === 0) return text === '' ? '' : findWords.none;
   const selected = matches.findIndex(match => isSelected(state, match)) + 1;
-  const all = matches.length > countMax ? `more than ${String(countMax)}` : String(matches.length);
-  return selected === 0 ? all : `${String(selected)} of ${all}`;
+  if (matches.length > countMax)
+    return selected === 0 ? findWords.many(countMax) : findWords.positionOfMany(selected, countMax);
+  return selected === 0 ? String(matches.length) : findWords.position(selected, matches.length);
 }
 
 const step =
@@ -136,7 +138,7 @@ class FindPanel implements Panel {
     this.#view = view;
     this.dom.className = 'cm-find';
     this.dom.role = 'search';
-    this.dom.ariaLabel = 'Find on this page';
+    this.dom.ariaLabel = findWords.title;
     this.dom.addEventListener('submit', event => event.preventDefault());
     this.dom.addEventListener('keydown', event => this.#key(event));
     this.#draw();
@@ -198,19 +200,19 @@ class FindPanel implements Panel {
           <input
             type="text"
             main-field
-            aria-label="Find"
-            placeholder="Find"
+            aria-label=${findWords.find}
+            placeholder=${findWords.find}
             autocomplete="off"
             spellcheck="false"
             .value=${live(query.text)}
             @input=${(event: Event) => this.#ask({ text: valueOf(event) })}
           />
           <span role="status">${countIn(view.state)}</span>
-          ${button('Previous', '↑', findPrevious)} ${button('Next', '↓', findNext)}
+          ${button(findWords.previous, '↑', findPrevious)} ${button(findWords.next, '↓', findNext)}
           <button
             type="button"
-            title="Match case"
-            aria-label="Match case"
+            title=${findWords.matchCase}
+            aria-label=${findWords.matchCase}
             aria-pressed=${query.matchesCase}
             @click=${() => this.#ask({ matchesCase: !query.matchesCase })}
           >
@@ -227,24 +229,24 @@ class FindPanel implements Panel {
                     this.#draw();
                   }}
                 >
-                  Replace
+                  ${findWords.replace}
                 </button>`
           }
-          ${button('Close', icons.close, closeFind)}
+          ${button(findWords.close, icons.close, closeFind)}
         </div>
         ${
           this.#isReplacing
             ? html`<div>
                 <input
                   type="text"
-                  aria-label="Replace with"
-                  placeholder="Replace with"
+                  aria-label=${findWords.replaceWith}
+                  placeholder=${findWords.replaceWith}
                   autocomplete="off"
                   .value=${this.#replacement}
                   @input=${(event: Event) => (this.#replacement = valueOf(event))}
                 />
-                ${button('Replace this one', 'Replace', this.#replaceNext)}
-                ${button('Replace all', 'All', this.#replaceAll)}
+                ${button(findWords.replaceOne, findWords.replace, this.#replaceNext)}
+                ${button(findWords.replaceAll, findWords.all, this.#replaceAll)}
               </div>`
             : nothing
         }`,

@@ -4,6 +4,7 @@ import { EditorView, ViewPlugin } from '@codemirror/view';
 import { toggleMenu } from './caret-menu.ts';
 import { insertMenu } from './slash-menu.ts';
 import { side } from './theme.ts';
+import { barWords } from './words.ts';
 
 const plugin = ViewPlugin.define(view => {
   const button = document.createElement('button');
@@ -12,9 +13,9 @@ const plugin = ViewPlugin.define(view => {
     className: 'cm-insert',
     tabIndex: -1,
     hidden: true,
-    ariaLabel: 'Insert here',
+    ariaLabel: barWords.insertHere,
     ariaHasPopup: 'listbox',
-    title: 'Insert a heading, list, table or picture (or type /)',
+    title: barWords.insertHelp,
   });
   button.addEventListener('mousedown', event => event.preventDefault());
   button.addEventListener('click', () => toggleMenu(view, insertMenu));

@@ -7,6 +7,7 @@ import { safeHref } from '../../workspace/export/safe-href.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
 import { linkAt, linkTo, linkWords } from './link-edits.ts';
 import { addressAround } from './links.ts';
+import { linkWords } from './words.ts';
 
 export const linkFormAsked = StateEffect.define();
 export const askForLink = (view: EditorView): void => view.dispatch({ effects: linkFormAsked.of(null) });
@@ -33,7 +34,7 @@ export function linkForm(view: EditorView, close: () => void): TemplateResult {
     const href = typed === '' || typed === address ? typed : hrefOf(typed);
     if (href === undefined) {
       form.querySelector('input')?.setAttribute('aria-invalid', 'true');
-      form.querySelector('[role=alert]')?.replaceChildren('Enter an address such as example.org');
+      form.querySelector('[role=alert]')?.replaceChildren(linkWords.invalid);
     } else write(href, text !== '' && text === words.trim() ? undefined : escapeWords(text || typed));
   };
   const key = (event: KeyboardEvent): void => {
@@ -44,29 +45,29 @@ export function linkForm(view: EditorView, close: () => void): TemplateResult {
   };
   return html`<form @submit=${submit} @keydown=${key}>
     <label
-      >Address<input
+      >${linkWords.address}<input
         type="text"
         inputmode="url"
-        aria-label="Address of the link"
-        placeholder="Paste an address"
+        aria-label=${linkWords.addressLabel}
+        placeholder=${linkWords.paste}
         autocomplete="off"
         autocapitalize="off"
         spellcheck="false"
         .defaultValue=${address}
     /></label>
     <label
-      >Text<input
+      >${linkWords.text}<input
         type="text"
         dir="auto"
-        aria-label="Text of the link"
+        aria-label=${linkWords.textLabel}
         autocomplete="off"
         .defaultValue=${words}
     /></label>
     <div role="alert"></div>
     <p>
-      ${address ? html`<button type="button" @click=${() => write('')}>Remove link</button>` : nothing}
-      <button type="button" @click=${close}>Cancel</button>
-      <button type="submit">${address ? 'Save' : 'Link'}</button>
+      ${address ? html`<button type="button" @click=${() => write('')}>${linkWords.remove}</button>` : nothing}
+      <button type="button" @click=${close}>${linkWords.cancel}</button>
+      <button type="submit">${address ? linkWords.save : linkWords.create}</button>
     </p>
   </form>`;
 }

@@ -14,6 +14,7 @@ import { linkKeys } from './links.ts';
 import { nested } from './list-nesting.ts';
 import { besideCell } from './table-cells.ts';
 import { taskKeys } from './tasks.ts';
+import { contentWords } from './content-words.ts';
 
 /**
  * The block of one of these kinds around `at`. `side`: which block to take if one ends and another
@@ -67,8 +68,7 @@ export function tab(forward: boolean): Command {
     // A selection of whole lines extends to the beginning of the next line.
     const lastNumber = !empty && to === last.from ? last.number - 1 : last.number;
     const changes = nested(doc, doc.lineAt(from).number, lastNumber, forward);
-    if (changes === undefined)
-      view.dispatch({ effects: EditorView.announce.of('Press Escape, then Tab, to leave the text.') });
+    if (changes === undefined) view.dispatch({ effects: EditorView.announce.of(contentWords.leave) });
     else if (changes.length > 0) view.dispatch({ changes, scrollIntoView: true, userEvent: 'input.indent' });
     return true;
   };

@@ -7,6 +7,7 @@ import { StateEffect, StateField, type Extension, type Range } from '@codemirror
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
 import { hueClass } from '../../base/hue-class.ts';
 import { shownStretch } from '../../space/codemirror/held-changes.ts';
+import { contentWords } from './content-words.ts';
 
 const tintedForMs = 10_000;
 
@@ -56,7 +57,7 @@ const marks = StateField.define<DecorationSet>({
             .map(({ key, from, to }): Range<Decoration> =>
               Decoration.mark({
                 class: 'cm-both',
-                attributes: { 'data-both': key, title: 'Written on both sides' },
+                attributes: { 'data-both': key, title: contentWords.bothSides },
               }).range(from, to),
             ),
           true,

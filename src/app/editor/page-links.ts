@@ -10,6 +10,7 @@ import { escapeWords } from '../../space/pages/escape.ts';
 import { addressOf } from '../images/image-shelf.ts';
 import { menuSource, type Choice } from './caret-menu.ts';
 import { side } from './theme.ts';
+import { contentWords } from './content-words.ts';
 
 export interface LinkedDocument {
   readonly documentId: DocumentId;
@@ -54,8 +55,8 @@ class LinkedFrom extends WidgetType {
   override toDOM(): HTMLElement {
     const box = document.createElement('nav');
     box.className = 'cm-linked-from';
-    box.ariaLabel = 'Linked from';
-    box.append('Linked from');
+    box.ariaLabel = contentWords.linkedFrom;
+    box.append(contentWords.linkedFrom);
     for (const { href, shown } of this.#pages) {
       const link = document.createElement('a');
       Object.assign(link, { href, textContent: shown });
@@ -103,7 +104,7 @@ const look = EditorView.theme({
 
 export const pageLinks = (list: () => readonly LinkedDocument[]): Extension => [
   documents.of(list),
-  menuSource.of({ opening: '[[', opensAfter: () => true, name: 'Link to a document', choices }),
+  menuSource.of({ opening: '[[', opensAfter: () => true, name: contentWords.linkToDocument, choices }),
   linkedFrom,
   look,
 ];

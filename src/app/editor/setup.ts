@@ -11,6 +11,7 @@ import { caret } from './caret.ts';
 import { links } from './links.ts';
 import { markdown } from './markdown.ts';
 import { theme } from './theme.ts';
+import { contentWords } from './content-words.ts';
 
 const loneSurrogate = /[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g;
 const replacementCharacter = '\ufffd';
@@ -49,7 +50,7 @@ const typesCharacter = /(?:^| |Mod-|Shift-)Alt-\S(?: |$)/;
 export const spaceAbove = 48;
 
 /** `look`: how the text is shown, and the keys for that. */
-export function editorExtensions(look: Extension = markdown, label = 'Page'): Extension {
+export function editorExtensions(look: Extension = markdown, label = contentWords.page): Extension {
   return [
     // A `\r` that someone else's device wrote is a character like any other, so places stay equal
     // on both sides.
@@ -66,7 +67,7 @@ export function editorExtensions(look: Extension = markdown, label = 'Page'): Ex
     EditorView.domEventObservers({ input: () => undefined }),
     caret,
     EditorView.lineWrapping,
-    placeholder('Start writing…'),
+    placeholder(contentWords.placeholder),
     EditorView.contentAttributes.of({
       'aria-label': label,
       spellcheck: 'true',

@@ -6,6 +6,7 @@
 import { WidgetType, type Command, type EditorView } from '@codemirror/view';
 import { shownInline } from '../../workspace/text/shown-text.ts';
 import { isBox, marksOf } from '../../workspace/text/line-marks.ts';
+import { contentWords } from './content-words.ts';
 
 class Box extends WidgetType {
   readonly checked: boolean;
@@ -23,7 +24,7 @@ class Box extends WidgetType {
 
   override updateDOM(box: HTMLInputElement): boolean {
     box.checked = this.checked;
-    box.ariaLabel = shownInline(this.words).text.trim() || 'Empty task';
+    box.ariaLabel = shownInline(this.words).text.trim() || contentWords.emptyTask;
     return true;
   }
   override toDOM(view: EditorView): HTMLElement {

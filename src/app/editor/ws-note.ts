@@ -7,7 +7,7 @@ import { EditorView } from '@codemirror/view';
 import { css, LitElement } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { boundTo, showFrom } from '../../space/codemirror/binding.ts';
-import { remoteCursors } from '../../space/codemirror/remote-cursors.ts';
+import { caretNames, remoteCursors } from '../../space/codemirror/remote-cursors.ts';
 import { openConflicts } from '../../space/pages/conflicts.ts';
 import { dispatchTo, tablesOf } from './table-binding.ts';
 import type { Attaching } from '../attachments/entrance.ts';
@@ -21,6 +21,7 @@ import { restingCaret } from './caret.ts';
 import { editorExtensions } from './setup.ts';
 import { load } from '../chunks.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { nameOf } from '../../ui/names.ts';
 
 const small = Prec.high(
   EditorView.theme({
@@ -69,6 +70,7 @@ export class WsNote extends LitElement implements Attaching {
       small,
       preview,
       remoteCursors,
+      caretNames.of(nameOf),
       freshText,
     ];
     const root = this.renderRoot as ShadowRoot;

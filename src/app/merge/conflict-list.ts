@@ -7,9 +7,8 @@ import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { Conflict, ConflictVersion } from './conflicts.ts';
 import { versionInPlace } from './formatted.ts';
-import { words as all } from './words.ts';
-
-const words = all.conflicts;
+import { words as acts } from './act-words.ts';
+import { conflictWords as words } from './conflict-words.ts';
 
 export function conflictItem(
   session: SpaceSession,
@@ -24,13 +23,13 @@ export function conflictItem(
   const version = ({ author, text }: ConflictVersion): TemplateResult => {
     const isOwn = author !== undefined && session.devicesOfPerson(session.deviceId).includes(author);
     const name = nameOf((author && nameOfDevice(session, author)) ?? '');
+    const by = text.trim() === '' ? words.deleted : words.wrote;
+    const keep = isOwn ? acts.keepMine : acts.keepNamed(name);
     return html`<div class="version">
-      <p class="sum">
-        ${author === undefined ? words.now : words.by(isOwn ? words.self(name) : name, text.trim() === '')}
-      </p>
+      <p class="sum">${author === undefined ? words.now : by(isOwn, name)}</p>
       <div class="words" dir="auto">${versionInPlace(page, from, to, text, order?.columns)}</div>
       <button type="button" class="button" @click=${() => resolve(text)}>
-        ${author === undefined ? words.keepThis : words.keep(isOwn ? undefined : name)}
+        ${author === undefined ? words.keepThis : keep}
       </button>
     </div>`;
   };
@@ -44,7 +43,7 @@ export function conflictItem(
         data-action="keepAll"
         @click=${() => resolve([...new Set(versions.map(({ text }) => text))].filter(Boolean).join(' / '))}
       >
-        ${words.keepAll(versions.length)}
+        ${versions.length === 2 ? acts.keepBoth : acts.keepAll}
       </button>
       ${isSplice ? html`<button type="button" class="link" @click=${() => resolve()}>${words.leave}</button>` : nothing}
     </div>

@@ -10,13 +10,13 @@ import { replaceText } from '../editor/replacements.ts';
 import { drawnVersions } from '../editor/shown.ts';
 import { versionTexts, type Conflict } from './conflicts.ts';
 import { inlineOf } from './formatted.ts';
-import { words } from './words.ts';
+import { conflictWords } from './conflict-words.ts';
 
 type Mark = Conflict & { readonly open: () => void };
 
 /** A button that replaces more text than this would not wrap with its line. */
 const unitsMax = 80;
-const attributes = { class: 'cm-both cm-conflict', title: words.conflicts.mark };
+const attributes = { class: 'cm-both cm-conflict', title: conflictWords.mark };
 
 /** `skipped`: how many versions the text before it shows. */
 function buttonOf(mark: Mark, skipped: 0 | 1): HTMLElement {

@@ -8,6 +8,7 @@ import type { ReviewEntry } from '../../workspace/model/review.ts';
 import type { Editing } from '../documents/editing.ts';
 import { storedTitle } from '../documents/stored-title.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { words } from './words.ts';
 
 function parsed(text: string): readonly Value[] {
   try {
@@ -30,7 +31,11 @@ export function lostValueOf(
   const textOf = (one: Value): string => {
     const id = key === 'winner' ? nodeOf(one) : undefined;
     if (id) return storedTitle(session, { documentId, node: { tree: pollTree, id } }).read();
-    return one === true ? 'yes' : typeof one === 'object' || !one ? 'none' : String(one);
+    return one === true
+      ? words.entries.yes
+      : typeof one === 'object' || !one
+        ? words.entries.none
+        : String(one);
   };
   const present = valueOf(session.valuesOf(documentId).document, node, key);
   const [lost, now] =
@@ -39,7 +44,7 @@ export function lostValueOf(
       : [textOf(value), textOf(present)];
   if (lost === now) return undefined;
   return {
-    field: registerFields.get(key) ?? key,
+    field: key,
     lost,
     now,
     /** The group never lowers a number of places. */

@@ -2,7 +2,8 @@
  * What people can do about a place of a merge, in words. Before and after a press, the words say
  * whose text stays and whose goes.
  */
-import { assertNever } from '../../base/assert.ts';
+import { nameOf } from '../../ui/names.ts';
+import { words, type Thing } from './act-words.ts';
 import { stands, type MergePlace, type MergeSide, type PageNow, type SideEdit } from './merges.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 
@@ -27,23 +28,27 @@ export function actsOf(
   const gone = [...sides].filter(([, edit]) => !stands(edit, page));
   if (gone.length > 0)
     return gone.map(([side, edit]) => ({
-      said: takenBackWords(side, edit, other),
-      label: 'Undo',
+      said: aboutEdit(words.takenBack, side, edit, other),
+      label: words.undo,
       press: turn(side),
     }));
   if (isKept)
     return [
-      { said: sides.size > 1 ? 'Both kept.' : 'Kept.', label: 'Choose again', press: { type: 'ask-again' } },
+      {
+        said: sides.size > 1 ? words.bothKept : words.kept,
+        label: words.chooseAgain,
+        press: { type: 'ask-again' },
+      },
     ];
   if (sides.size > 1)
     return [
-      { label: 'Keep both', press: { type: 'keep' } },
-      { label: 'Keep only mine', press: turn('theirs') },
-      { label: `Keep only ${other === undefined ? 'theirs' : `${other}’s`}`, press: turn('mine') },
+      { label: words.keepBoth, press: { type: 'keep' } },
+      { label: words.keepMine, press: turn('theirs') },
+      { label: other === undefined ? words.keepTheirs : words.keepNamed(other), press: turn('mine') },
     ];
   return [...sides].flatMap(([side, edit]): MergeAct[] => [
-    { label: edit.inserted.length > 0 ? 'Keep' : 'Keep it deleted', press: { type: 'keep' } },
-    { label: takeBackWords(side, edit, other), press: turn(side) },
+    { label: edit.inserted.length > 0 ? words.keep : words.keepDeleted, press: { type: 'keep' } },
+    { label: aboutEdit(words.takeBack, side, edit, other), press: turn(side) },
   ]);
 }
 
@@ -53,47 +58,29 @@ export function actsOf(
 export function otherName(writers: readonly Profile[], own: Profile): string | undefined {
   const names = new Set(writers.map(({ name }) => name.trim()));
   const [name = ''] = names;
-  return names.size === 1 && name !== '' && name !== own.name.trim() ? name : undefined;
+  return names.size === 1 && name !== '' && name !== own.name.trim() ? nameOf(name) : undefined;
 }
 
 /** A text that ends like a sentence and is more than a word. */
 const isSentence = (text: string): boolean =>
   /[。！？।؟]$/u.test(text) || (/\s/.test(text) && /^[^.!?]+[.!?]["”’)]*$/u.test(text));
 
-function thingOf({ inserted, deleted }: SideEdit): 'sentence' | 'words' | 'change' | 'deletion' {
+function thingOf({ inserted, deleted }: SideEdit): Thing {
   if (inserted.length === 0) return 'deletion';
   const text = inserted.map(one => one.text).join('');
   if (deleted.length > 0 || text.trim() === '') return 'change';
   return isSentence(text.trim()) ? 'sentence' : 'words';
 }
 
-/** The label of the button that takes back what one side alone did. */
-function takeBackWords(side: MergeSide, edit: SideEdit, other: string | undefined): string {
+/** Picks the message that names whose edit it is. */
+function aboutEdit(
+  messages: typeof words.takeBack,
+  side: MergeSide,
+  edit: SideEdit,
+  other: string | undefined,
+): string {
   const thing = thingOf(edit);
-  const whose = side === 'mine' ? 'my' : other === undefined ? 'their' : `${other}’s`;
-  return thing === 'deletion'
-    ? `Bring back what ${deleter(side, other, 'I')} deleted`
-    : `Remove ${whose} ${thing}`;
-}
-
-/** What happened to a place when a side's edit there was taken back. */
-function takenBackWords(side: MergeSide, edit: SideEdit, other: string | undefined): string {
-  const thing = thingOf(edit);
-  const whose = side === 'mine' ? 'Your' : other === undefined ? 'Their' : `${other}’s`;
-  return thing === 'deletion'
-    ? `What ${deleter(side, other, 'you')} deleted is back.`
-    : `${whose} ${thing} removed.`;
-}
-
-function deleter(side: MergeSide, other: string | undefined, self: string): string {
-  switch (side) {
-    case 'mine':
-      return self;
-    case 'theirs':
-      return other ?? 'they';
-    case 'together':
-      return 'you both';
-    default:
-      return assertNever(side);
-  }
+  if (side === 'mine') return messages.mine(thing);
+  if (side === 'together' && thing === 'deletion') return messages.deletedByBoth;
+  return other === undefined ? messages.theirs(thing) : messages.named(thing, other);
 }

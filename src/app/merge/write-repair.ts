@@ -80,6 +80,8 @@ export function writeRepair(
         target: { documentId },
         text: `wrote “${text}” while someone else changed that place too.`,
         author: deviceOf(char.id.replicaId),
+        // Only its addressee sees a notice.
+        to: deviceOf(char.id.replicaId),
       }),
     );
   return isWaiting;

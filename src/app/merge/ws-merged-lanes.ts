@@ -8,7 +8,6 @@ import type { Merge } from '../session/merge-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { clockOf } from '../../ui/format.ts';
 import { nameOf } from '../../ui/names.ts';
-import { countOf } from '../../ui/quantities.ts';
 import { words } from './words.ts';
 
 /** In units of the picture, which is 400 wide. */
@@ -17,9 +16,9 @@ const beadWidth = 5;
 /** How long the stretch was. */
 export function apartWords(ms: number): string {
   const minutes = Math.round(ms / 60_000);
-  if (minutes < 1) return countOf(Math.max(1, Math.round(ms / 1000)), 'second');
-  if (minutes < 90) return countOf(minutes, 'minute');
-  return countOf(Math.round(minutes / 60), 'hour');
+  if (minutes < 1) return words.apart.seconds(Math.max(1, Math.round(ms / 1000)));
+  if (minutes < 90) return words.apart.minutes(minutes);
+  return words.apart.hours(Math.round(minutes / 60));
 }
 
 export function lanes({ beads, partedMs, joinedMs }: Merge, self: Profile): TemplateResult {
@@ -30,7 +29,7 @@ export function lanes({ beads, partedMs, joinedMs }: Merge, self: Profile): Temp
     const who = bead.self ? words.you : nameOf(bead.profile.name);
     counts.set(who, (counts.get(who) ?? 0) + 1);
   }
-  const others = new Set([...counts.keys()].filter(who => who !== words.you));
+  const others = new Set(beads.flatMap(bead => (bead.self ? [] : nameOf(bead.profile.name))));
   const own = hueClass(self.colour);
   const other = hueClass(beads.find(bead => !bead.self)?.profile.colour ?? 2);
   const circles = beads.map(bead => ({

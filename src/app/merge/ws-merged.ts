@@ -33,7 +33,7 @@ import type { Merge } from '../session/merge-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
-import { timeOf } from '../../ui/format.ts';
+import { listOf, timeOf } from '../../ui/format.ts';
 import { apartWords, lanes } from './ws-merged-lanes.ts';
 import { words } from './words.ts';
 import { styles } from './ws-merged.styles.ts';
@@ -43,7 +43,7 @@ import { isNoteOf } from '../../workspace/model/note-ids.ts';
 import { storedConflicts } from '../../space/pages/conflicts.ts';
 import { readReview, type ReviewEntry } from '../../workspace/model/review.ts';
 import { entriesFor } from './open-entries.ts';
-import { sentenceOf } from './ws-review-list.ts';
+import './ws-review-list.ts';
 import { conflictItem } from './conflict-list.ts';
 import { markConflicts } from './conflict-marks.ts';
 import { openConflicts, resolveConflict, type Conflict } from './conflicts.ts';
@@ -318,13 +318,11 @@ export class WsMerged extends LitElement {
   /** What the line at the foot says; empty if there is no news. */
   #line(): string {
     const { merge, session } = this;
-    const [first] = this.#entries;
     if (this.waits) return '';
     const isTold = !this.#isMergeUnseen || merge === this.expired;
-    const back = merge === undefined || isTold ? '' : words.back(this.#others(merge));
+    const back = merge === undefined || isTold ? '' : this.#backWords(merge);
     if (session === undefined || !this.#hasUnseenEntries) return back;
-    const isOneNotice = first?.type === 'notice' && this.#undecided.length === 1;
-    return `${back} ${isOneNotice ? sentenceOf(session, first) : words.open(this.#undecided.length)}`.trim();
+    return `${back} ${words.open(this.#undecided.length)}`.trim();
   }
 
   override render(): TemplateResult | typeof nothing {
@@ -349,9 +347,9 @@ export class WsMerged extends LitElement {
   }
 
   /** Who wrote meanwhile, each once. */
-  #others({ beads }: Merge): readonly string[] {
+  #backWords({ beads }: Merge): string {
     const names = beads.filter(({ self }) => !self).map(({ profile }) => nameOf(profile.name));
-    return [...new Set(names)];
+    return names.length === 0 ? words.back : words.backWith(listOf([...new Set(names)]));
   }
 
   #over(merge: Merge | undefined): TemplateResult {
@@ -389,7 +387,7 @@ export class WsMerged extends LitElement {
   #summary(merge: Merge | undefined): string {
     const { length } = this.#undecided;
     if (merge === undefined) return length === 0 ? words.nothingOpen : words.open(length);
-    const sum = words.sum(merge.mine, merge.theirs, apartWords(merge.joinedMs - merge.partedMs));
+    const sum = `${apartWords(merge.joinedMs - merge.partedMs)} ${words.sum(merge.mine, merge.theirs)}`;
     return `${sum} ${length === 0 ? this.#lossWords(merge) : words.open(length)}`;
   }
 

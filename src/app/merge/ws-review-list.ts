@@ -38,28 +38,29 @@ const isMoved = (session: SpaceSession, { documentId, node }: ReviewEntry['targe
 
 /** What happened, in one sentence. */
 export function sentenceOf(session: SpaceSession, entry: ReviewEntry): string {
-  const { type, target, text, author } = entry;
+  const { type, target, author } = entry;
   const isOwn = author !== undefined && session.devicesOfPerson(session.deviceId).includes(author);
-  const name = isOwn ? all.you : nameOf((author && nameOfDevice(session, author)) ?? '');
+  const name = nameOf((author && nameOfDevice(session, author)) ?? '');
   const title = storedTitle(session, target).read();
   switch (type) {
     case 'title':
     case 'shortened-title':
-      return words.overwritten(name, title);
+      return words.overwritten(isOwn, name, title);
     case 'note':
-      return words.note(name, title);
+      return words.note(isOwn, name, title);
     case 'value': {
       const { field = '', now = '' } = lostValueOf(session, entry) ?? {};
-      return words.value(name, field, title, now);
+      return words.value(isOwn, name, field, title, now);
     }
     case 'deletion':
-      return isMoved(session, target) ? words.moved(title) : words.deleted(name, title);
+      if (isMoved(session, target)) return words.moved(title);
+      return title === '' ? words.deletedUntitled(isOwn, name) : words.deleted(isOwn, name, title);
     case 'notice':
-      return `${name} ${text}`;
+      throw new Error("Notices are shown in What's new, not in Review.");
     case 'late-edit':
       return words.late(name);
     case 'cell':
-      return words.cell(name);
+      return words.cell(isOwn, name);
     case 'rivals':
       return words.rivals;
     default:
@@ -178,7 +179,7 @@ export class WsReviewList extends LitElement {
           class="link"
           data-action="restore"
           ?hidden=${!canRestore}
-          aria-label="${words.restore} ${subject}"
+          aria-label=${words.restoreOne(subject)}
           @click=${() => void this.#restore(entry)}
         >
           ${words.restore}

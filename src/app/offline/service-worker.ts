@@ -5,6 +5,8 @@
  * The page asks for the rest when it is idle (`fill`). An update caches everything before it is
  * offered, so a device that had the whole app offline never has less.
  */
+import { pickLanguage } from '../../ui/language.ts';
+import { readWorkerLanguage } from './worker-language.ts';
 
 interface AppFile {
   /** Relative to the scope. */
@@ -13,6 +15,8 @@ interface AppFile {
   readonly revision: string | null;
   /** Not needed to open a page and write on it. */
   readonly later?: true;
+  /** Of a catalogue. Only those of the device's language are cached ahead. */
+  readonly language?: string;
 }
 /** scripts/build/service-worker.ts writes it in front of this script. */
 declare const appFiles: readonly AppFile[];
@@ -86,12 +90,18 @@ async function withPreloads(page: Response): Promise<Response> {
   return new Response((await page.text()).replace(/<!--cached (.*?)-->/, '$1'), { headers });
 }
 
+async function deviceLanguage(): Promise<string> {
+  const available = ['en', ...appFiles.flatMap(({ language }) => language ?? [])];
+  return (await readWorkerLanguage())?.language ?? pickLanguage(navigator.languages, available);
+}
+
 /** One file at a time, so that the page's own requests never queue behind them. */
 async function cacheAll(files: readonly AppFile[]): Promise<void> {
   const cache = await caches.open(cacheName);
   const cached = new Set((await cache.keys()).map(({ url }) => url));
+  const language = await deviceLanguage();
   for (const file of files) {
-    if (cached.has(keyOf(file))) continue;
+    if (cached.has(keyOf(file)) || (file.language ?? language) !== language) continue;
     const answer = await download(file, 'low');
     if (!isFile(file, answer)) throw new Error(`${file.url} could not be fetched: ${String(answer.status)}`);
     await cache.put(keyOf(file), file.url === 'index.html' ? await withPreloads(answer) : answer);
@@ -176,10 +186,9 @@ async function renewPush(): Promise<void> {
     pagePaths.test(url.slice(scope.length).replace(/[?#].*/, '')),
   );
   for (const tab of tabs) tab.postMessage({ type: 'push-changed' });
-  if (tabs.length === 0 && Notification.permission === 'granted')
-    await worker.registration.showNotification('Open Peerloom to keep getting notifications', {
-      tag: 'push-changed',
-    });
+  if (tabs.length > 0 || Notification.permission !== 'granted') return;
+  const title = (await readWorkerLanguage())?.renewPush ?? 'Open Peerloom to keep getting notifications';
+  await worker.registration.showNotification(title, { tag: 'push-changed' });
 }
 
 worker.addEventListener('pushsubscriptionchange', event => event.waitUntil(renewPush()));
@@ -202,6 +211,3 @@ worker.addEventListener('fetch', event => {
   else if (file !== undefined) event.respondWith(serveFile(file, event));
   else if (/^assets\/[^/]+\.woff2$/.test(path)) event.respondWith(serveFont(request, event));
 });
-
-// A module, so that its names stay out of the app's global scope.
-export {};

@@ -22,6 +22,7 @@ import { writtenBy } from './written-by.ts';
 import { styles } from './ws-page.styles.ts';
 import type { WsReading } from './ws-reading.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { pageWords } from './words.ts';
 
 @customElement('ws-page')
 export class WsPage extends LitElement {
@@ -104,9 +105,8 @@ export class WsPage extends LitElement {
   copyMarkdown(): void {
     if (this.#open === undefined) return;
     navigator.clipboard.writeText(this.#open.markdown()).then(
-      () => tell(this, 'remark-made', 'Copied as Markdown.'),
-      () =>
-        tell(this, 'remark-made', 'The browser did not allow copying. Export the page as Markdown instead.'),
+      () => tell(this, 'remark-made', pageWords.copied),
+      () => tell(this, 'remark-made', pageWords.notCopied),
     );
   }
 
@@ -166,12 +166,7 @@ export class WsPage extends LitElement {
         onComment: commenting => tell(this, 'comment-opened', commenting),
         extensions: this.#shelf === undefined ? [] : intake({ shelf: this.#shelf, say }),
         preview: [preview, titleLine],
-        onPlain: reason =>
-          say(
-            reason === 'long'
-              ? 'This page is very long, so you see its plain Markdown. It is quicker on several pages.'
-              : 'The preview couldn’t show this page, so you see its plain Markdown. Your text is all here.',
-          ),
+        onPlain: reason => say(reason === 'long' ? pageWords.tooLong : pageWords.noPreview),
         onTitle: () => {
           // An empty page has nothing to read.
           this.requestUpdate();
@@ -239,7 +234,7 @@ export class WsPage extends LitElement {
               class=${reading === undefined ? 'button quiet read' : 'button read leaves'}
               @click=${() => void this.read()}
             >
-              ${reading === undefined ? 'Read' : 'Write'}
+              ${reading === undefined ? pageWords.read : pageWords.write}
             </button>`
           : nothing
       }
@@ -255,12 +250,14 @@ export class WsPage extends LitElement {
               .from=${reading.from}
             ></ws-reading>`
       }
-      ${this.editor === 'loading' ? html`<p class="wait">Opening the page…</p>` : nothing}
+      ${this.editor === 'loading' ? html`<p class="wait">${pageWords.opening}</p>` : nothing}
       ${
         this.editor === 'failed'
           ? html`<div class="wait failed">
-              <p>The editor did not load. Your text is safe on this device.</p>
-              <button type="button" class="button" @click=${() => void this.#openEditor()}>Try again</button>
+              <p>${pageWords.failed}</p>
+              <button type="button" class="button" @click=${() => void this.#openEditor()}>
+                ${pageWords.retry}
+              </button>
             </div>`
           : nothing
       }`;

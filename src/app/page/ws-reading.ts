@@ -24,6 +24,8 @@ import { placeOfThread } from '../comments/thread-place.ts';
 import { withVersions, type VersionedText } from '../merge/with-versions.ts';
 import { markTitleLine } from './title-line.ts';
 import { isBox } from '../../workspace/text/line-marks.ts';
+import { contentWords } from '../editor/content-words.ts';
+import { pageWords } from './words.ts';
 
 /** A pause in what others write. */
 const pauseMs = 1000;
@@ -155,7 +157,11 @@ export class WsReading extends LitElement {
     const url = this.#shelf?.url(id);
     const shown = document.createElement(url === undefined ? 'span' : 'img');
     if (shown instanceof HTMLImageElement) Object.assign(shown, { src: url, alt: words });
-    else Object.assign(shown, { className: 'missing', textContent: `${words || 'A picture'}: not here yet` });
+    else
+      Object.assign(shown, {
+        className: 'missing',
+        textContent: words ? contentWords.missingNamed(words) : contentWords.missingPicture,
+      });
     return shown;
   };
 
@@ -192,12 +198,13 @@ export class WsReading extends LitElement {
         ({ element }, n) => (n === 0 && by !== '' ? title(element) : element),
       )}
       ${this.#shown?.legend && html`<p class="by">${this.#shown.legend}</p>`}
-      ${blocks.length === 0 ? html`<p class="by">${session.isReader ? 'Nothing of this page is here yet.' : 'Nothing is written on this page yet.'}</p>` : nothing}
+      ${blocks.length === 0 ? html`<p class="by">${session.isReader ? pageWords.notHere : pageWords.empty}</p>` : nothing}
       ${
         pages.length === 0
           ? nothing
-          : html`<nav aria-label="Linked from">
-              Linked from ${pages.map(({ shown, href }) => html`<a href=${href}>${shown}</a> `)}
+          : html`<nav aria-label=${contentWords.linkedFrom}>
+              ${contentWords.linkedFrom}
+              ${pages.map(({ shown, href }) => html`<a href=${href}>${shown}</a> `)}
             </nav>`
       }
     </article>`;

@@ -7,6 +7,9 @@ import { fillCacheWhenIdle } from '../offline/fill-cache.ts';
 import { appRoot } from '../session/app-root.ts';
 import { askForNewerVersions } from './newer-version.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
+import { wantedLanguage } from '../../ui/language.ts';
+import { words } from '../offline/words.ts';
+import { storeWorkerLanguage } from '../offline/worker-language.ts';
 
 /**
  * In Chromium a worker that asked to take over while another tab was loading can wait for ever; the
@@ -36,6 +39,8 @@ export async function registerServiceWorker(
     before = logLength();
     await new Promise(resolve => setTimeout(resolve, firstTimeAfterMs));
   }
+  // On a full disk this fails, and updates must still be offered.
+  await storeWorkerLanguage({ language: wantedLanguage(), renewPush: words.renewPush }).catch(console.warn);
   const registration = await serviceWorker.register(scriptUrl(`${appRoot}sw.js`));
   const agreed = sessionStorage.getItem(agreedKey);
   sessionStorage.removeItem(agreedKey);

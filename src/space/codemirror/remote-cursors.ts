@@ -30,6 +30,11 @@ export const widgetRects =
 /** A widget has scrolled or rearranged its content. */
 export const widgetMoved = StateEffect.define();
 
+/** Turns a stored name into the one at a caret, for a page that translates placeholders. */
+export const caretNames = Facet.define<typeof englishName, typeof englishName>({
+  combine: ([first]) => first ?? englishName,
+});
+
 interface Shown {
   readonly cursor: RemoteCursor;
   readonly anchor: number;
@@ -95,11 +100,13 @@ function placed(
 
 class CaretMarker implements LayerMarker {
   readonly #shown: Shown;
+  readonly #name: string;
   readonly #place: RectangleMarker;
   readonly #leftwards: boolean;
 
-  constructor(shown: Shown, place: RectangleMarker, leftwards: boolean) {
+  constructor(shown: Shown, name: string, place: RectangleMarker, leftwards: boolean) {
     this.#shown = shown;
+    this.#name = name;
     this.#place = place;
     this.#leftwards = leftwards;
   }
@@ -131,15 +138,15 @@ class CaretMarker implements LayerMarker {
     return true;
   }
   #label(): string {
-    const { name, colour } = this.#shown.cursor.profile;
-    return `${hueClass(colour)} ${englishName(name)}`;
+    const { colour } = this.#shown.cursor.profile;
+    return `${hueClass(colour)} ${this.#name}`;
   }
   #dress(caret: HTMLElement, tag: HTMLElement): void {
-    const { name, colour } = this.#shown.cursor.profile;
+    const { colour } = this.#shown.cursor.profile;
     const className = `cm-peer-caret ${hueClass(colour)}${this.#leftwards ? ' cm-peer-leftwards' : ''}`;
     if (caret.className !== className) caret.className = className;
     if (tag.className === '') tag.className = 'cm-peer-name';
-    if (tag.textContent !== englishName(name)) tag.textContent = englishName(name);
+    if (tag.textContent !== this.#name) tag.textContent = this.#name;
     // Moved by a transform, so the layer is not laid out again just because a caret moved.
     caret.style.transform = `translate(${String(this.#place.left)}px, ${String(this.#place.top)}px)`;
     const height = `${String(this.#place.height)}px`;
@@ -185,8 +192,9 @@ function carets(view: EditorView): CaretMarker[] {
   const width = view.scrollDOM.clientWidth;
   return view.state.field(cursorField).flatMap(shown => {
     const range = EditorSelection.cursor(shown.head, shown.head === view.state.doc.length ? -1 : 1);
+    const name = view.state.facet(caretNames)(shown.cursor.profile.name);
     return markersOf(view, '', range).map(
-      place => new CaretMarker(shown, place, place.left > width - tagWidthMax),
+      place => new CaretMarker(shown, name, place, place.left > width - tagWidthMax),
     );
   });
 }

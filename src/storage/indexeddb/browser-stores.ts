@@ -55,6 +55,7 @@ export const browserStores: readonly BrowserStore[] = [
     'peerloom/carried/profile',
     'peerloom/guest/',
     'peerloom-bells',
+    'peerloom:language',
     'peerloom-look',
     'peerloom-notifications',
     'peerloom-people',
@@ -70,6 +71,7 @@ export const browserStores: readonly BrowserStore[] = [
   // The offline copy of the app.
   { kind: 'cache', prefix: 'workbox-precache-', scope: 'device' },
   { kind: 'cache', prefix: 'fonts', scope: 'device' },
+  { kind: 'cache', prefix: 'peerloom-language', scope: 'device' },
   // They hold nothing, and exist for a moment, to make the browser rewrite its files.
   { kind: 'database', prefix: 'peerloom-new-log', scope: 'device' },
   { kind: 'database', prefix: 'peerloom-scratch', scope: 'device' },

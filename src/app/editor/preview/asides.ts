@@ -3,6 +3,7 @@
  * that it is there, and a click on the sign shows it.
  */
 import { WidgetType, type EditorView } from '@codemirror/view';
+import { contentWords } from '../content-words.ts';
 
 class Aside extends WidgetType {
   readonly #words: string;
@@ -32,7 +33,7 @@ class Aside extends WidgetType {
   }
 }
 
-const signs = { properties: new Aside('Properties'), comment: new Aside('Comment') };
+const signs = { properties: new Aside(contentWords.properties), comment: new Aside(contentWords.comment) };
 
 /** Undefined: there are words in it that are to be read. */
 export function asideOf(name: string, text: string): WidgetType | undefined {

@@ -31,6 +31,7 @@ import { drawCellMarks, mirrorField } from './cell-marks.ts';
 import { CellSelection, copiedCells } from './cell-selection.ts';
 import { changeOfField, CaretText, asCell, contentOfField, inOneCell, typedInCell } from './cell-text.ts';
 import { caretCell, elementOfCell, ordersField, redrawAround } from './tables.ts';
+import { contentWords } from '../content-words.ts';
 
 /** The scope of key bindings that also work in a cell. */
 export const cellKeys = 'cell';
@@ -144,10 +145,13 @@ class CellEditor {
       element.toggleAttribute('data-open', true);
       element.append(input);
     }
-    const column = `column ${String(cell.column + 1)}`;
+    const column = cell.column + 1;
     const heading = shownInline(markdownOfCell(doc, { ...cell, row: 0 })).text;
-    input.ariaLabel =
-      cell.row === 0 ? `Heading of ${column}` : `${heading || column}, row ${String(cell.row)}`;
+    if (cell.row === 0) input.ariaLabel = contentWords.headingCell(column);
+    else
+      input.ariaLabel = heading
+        ? contentWords.namedCell(heading, cell.row)
+        : contentWords.cell(column, cell.row);
     if (this.#held !== undefined)
       this.#held = { changes: this.#held.changes.compose(difference(this.#held.text, text)), text };
     else {

@@ -4,6 +4,7 @@ import { ViewPlugin, WidgetType, type EditorView } from '@codemirror/view';
 import type { DocumentId } from '../../../base/ids.ts';
 import { isLong } from '../../images/image-info.ts';
 import type { ImageShelf } from '../../images/image-shelf.ts';
+import { contentWords } from '../content-words.ts';
 
 /** Where the pictures of the page are. */
 const shelves = Facet.define<ImageShelf, ImageShelf | undefined>({ combine: values => values[0] });
@@ -32,7 +33,9 @@ class Picture extends WidgetType {
     if (url === undefined) {
       const missing = document.createElement('span');
       missing.className = 'md-missing';
-      missing.textContent = `${this.#words || 'A picture'}: not here yet`;
+      missing.textContent = this.#words
+        ? contentWords.missingNamed(this.#words)
+        : contentWords.missingPicture;
       return missing;
     }
     const { info } = shelf?.get(this.#id) ?? {};

@@ -31,6 +31,7 @@ import { Bullet, ListCount, bulletOf } from './bullets.ts';
 import { FileWidget } from './files.ts';
 import { imageArrived, imageOf } from './images.ts';
 import { touchedRanges } from './touch.ts';
+import { contentWords } from '../content-words.ts';
 
 class Sign extends WidgetType {
   readonly #class: string;
@@ -287,7 +288,7 @@ function headerMark(node: SyntaxNode, { state, hide, mark, isTouched }: Context)
   if (!isTouched(node.to, node.to)) hide(node.from, node.to + space);
 }
 
-const open = (href: string, more = ''): string => `${href}${more}\nCtrl- or Cmd-click opens it`.trim();
+const open = (href: string, more = ''): string => `${href}${more}\n${contentWords.openLink}`.trim();
 
 const definitionsIn = (state: EditorState): Definitions =>
   definitionsOf(syntaxTree(state), (from, to) => state.sliceDoc(from, to));
@@ -356,10 +357,7 @@ function image(node: SyntaxNode, { state, hide, mark }: Context, active: boolean
   }
   const href = safeHref(address);
   if (href === undefined || words === '') return;
-  const title = open(
-    href,
-    '\nA picture from elsewhere. It is not loaded, so that nobody learns who reads this.',
-  );
+  const title = open(href, `\n${contentWords.remotePicture}`);
   // In a link, it is that link which people follow.
   const isLink = node.parent?.name !== 'Link';
   const look = {

@@ -25,7 +25,7 @@ function orphanedPrefixes(chars: readonly Char[], roles: Roles): Char[] {
   });
 }
 
-/** Words have one link. Review names an address that has lost to another. */
+/** Words have one link. The author of an address that has lost to another gets a notice. */
 function noteLostLinks(
   shown: readonly Char[],
   roles: Roles,

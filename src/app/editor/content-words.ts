@@ -1,0 +1,27 @@
+/** What the editor draws within a page. The menus load later, with words.ts. */
+import { t } from '../../ui/messages.ts';
+
+export const contentWords = {
+  page: t('editor.page', 'Page'),
+  placeholder: t('editor.placeholder', 'Start writing…'),
+  leave: t('editor.leave', 'Press Escape, then Tab, to leave the text.'),
+  bothSides: t('editor.bothSides', 'Written on both sides'),
+  linkedFrom: t('editor.linkedFrom', 'Linked from'),
+  linkToDocument: t('editor.linkToDocument', 'Link to a document'),
+  openLink: t('editor.openLink', 'Ctrl- or Cmd-click opens it'),
+  remotePicture: t(
+    'editor.remotePicture',
+    'A picture from elsewhere. It is not loaded, so that nobody learns who reads this.',
+  ),
+  missingPicture: t('editor.missingPicture', 'A picture: not here yet'),
+  missingNamed: (name: string): string => t('editor.missingNamed', '{name}: not here yet', { name }),
+  properties: t('editor.properties', 'Properties'),
+  comment: t('editor.comment', 'Comment'),
+  emptyTask: t('editor.emptyTask', 'Empty task'),
+  table: (columns: string): string => t('editor.table', 'Table: {columns}', { columns }),
+  headingCell: (column: number): string => t('editor.headingCell', 'Heading of column {column}', { column }),
+  namedCell: (heading: string, row: number): string =>
+    t('editor.namedCell', '{heading}, row {row}', { heading, row }),
+  cell: (column: number, row: number): string =>
+    t('editor.cell', 'column {column}, row {row}', { column, row }),
+};

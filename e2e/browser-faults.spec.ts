@@ -139,6 +139,6 @@ test.describe(() => {
       ana.page.evaluate(
         async () => (await (await caches.open(`workbox-precache-v2-${location.origin}/`)).keys()).length,
       );
-    await expect.poll(cached).toBe(all);
+    await expect.poll(cached).toBe(all - list.match(/language:"/g)!.length);
   });
 });

@@ -6,6 +6,7 @@ import { axeSource, faultsOf } from './axe.ts';
 import { Booker } from './booking.ts';
 import { expect } from './test.ts';
 import { Writer } from './writer.ts';
+import { releasedPath } from './released/unpack.ts';
 
 const berlin = { timezoneId: 'Europe/Berlin', reducedMotion: 'reduce' } as const;
 export const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
@@ -76,4 +77,16 @@ export async function makeLink(page: Page, title: string, showsNames = false): P
 export async function invitationOf({ page, writer }: Booker): Promise<string> {
   await button(page, 'Share').click();
   return takeLink(writer);
+}
+
+/** A member whose tab runs the released 1.2.0. */
+export async function memberOf12(browser: Browser, url: string, name: string): Promise<Booker> {
+  const context = await browser.newContext({ ...berlin, serviceWorkers: 'block' });
+  const app = releasedPath('faf9f73f', 'app');
+  await context.route(/\/assets\//, route =>
+    route.fulfill({ path: join(app, new URL(route.request().url()).pathname) }),
+  );
+  await context.route(/\/s?$/, route => route.fulfill({ path: join(app, 'index.html') }));
+  await context.grantPermissions(['local-network-access']);
+  return new Booker(await Writer.open(context, url, name), name);
 }

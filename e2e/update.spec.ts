@@ -211,3 +211,29 @@ test(
     });
   },
 );
+
+test('a German tab reloads offline after an update that changed its catalogue @rest', async ({ browser }) => {
+  const page = await (await browser.newContext({ locale: 'fr-FR' })).newPage();
+  const share = page.getByRole('button', { name: 'Teilen' });
+  await page.addInitScript(() => localStorage.setItem('peerloom:language', 'de'));
+  await withApp(async (url, publish) => {
+    await page.goto(url);
+    await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+    await page.reload();
+    await expect(share).toBeVisible();
+    // As for a catalogue under a new name, the next worker finds none in the cache.
+    await page.evaluate(async () => {
+      const cache = await caches.open(`workbox-precache-v2-${location.origin}/`);
+      for (const key of await cache.keys()) if (key.url.includes('/catalogue-app-')) await cache.delete(key);
+    });
+    await publish();
+    await look(page);
+    await expect
+      .poll(() => page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null))
+      .toBe(true);
+  });
+  await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
+  await page.getByRole('button', { name: 'Neu laden' }).click();
+  await expect(page.locator('meta[name="build"]')).toHaveCount(1);
+  await expect(share).toBeVisible();
+});

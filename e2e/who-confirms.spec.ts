@@ -1,26 +1,23 @@
 /** The setting for who confirms, with the server's and the group's default settings. */
-import { join } from 'node:path';
-import type { Browser } from '@playwright/test';
-import { Booker, five, leaderOf } from './booking.ts';
-import { ask, button, choose, invitationOf, look, main, makeLink, member, phone } from './guest-screens.ts';
-import { releasedPath } from './released/unpack.ts';
+import { five, leaderOf, type Booker } from './booking.ts';
+import {
+  ask,
+  button,
+  choose,
+  invitationOf,
+  look,
+  main,
+  makeLink,
+  member,
+  memberOf12,
+  phone,
+} from './guest-screens.ts';
 import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
 
 async function hallOf(ana: Booker): Promise<string> {
   await ana.makeSheet('Hall');
   for (const slot of ['Monday', 'Tuesday', 'Friday']) await ana.offer(slot);
   return invitationOf(ana);
-}
-async function memberOf12(browser: Browser, url: string, name: string): Promise<Booker> {
-  const context = await browser.newContext({ serviceWorkers: 'block' });
-  const app = releasedPath('faf9f73f', 'app');
-  await context.route(/\/assets\//, route =>
-    route.fulfill({ path: join(app, new URL(route.request().url()).pathname) }),
-  );
-  await context.route(/\/s?$/, route => route.fulfill({ path: join(app, 'index.html') }));
-  await context.grantPermissions(['local-network-access']);
-  return new Booker(await Writer.open(context, url, name), name);
 }
 
 test('[VOTE12] five tabs choose a majority, and go on when its leader is cut off @slow', async ({

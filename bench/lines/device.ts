@@ -30,10 +30,14 @@ export class Device {
     this.page = page;
   }
 
-  static async open(browser: Browser, line: Line, side: Side): Promise<Device> {
+  static async open(browser: Browser, line: Line, side: Side, locale = 'en-GB'): Promise<Device> {
     // The far side is not measured, and filling its offline copy would take the processor.
     const serviceWorkers = side === 'far' ? 'block' : 'allow';
-    const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, serviceWorkers });
+    const context = await browser.newContext({
+      viewport: { width: 1280, height: 800 },
+      serviceWorkers,
+      locale,
+    });
     context.setDefaultTimeout(600_000);
     await context.exposeFunction('udpPortFor', (port: number) =>
       line.udpPortFor(port, side === 'near' ? 'far' : 'near'),

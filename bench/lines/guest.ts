@@ -35,9 +35,9 @@ export class Guest {
   }
 
   /** `browser` must have no other page, since `sleep` stops them all. */
-  static async join(browser: Browser, room: Room): Promise<Guest> {
+  static async join(browser: Browser, room: Room, locale?: string): Promise<Guest> {
     const { line, member, invitation } = room;
-    const device = await Device.open(browser, line, 'near');
+    const device = await Device.open(browser, line, 'near', locale);
     const { length } = await member.text();
     const word = newWord();
     const [seenMs, { beganMs, atMs, requests }] = await Promise.all([

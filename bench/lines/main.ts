@@ -23,7 +23,7 @@ import {
 } from '../report.ts';
 import { readTrace } from '../text/traces.ts';
 import { Guest } from './guest.ts';
-import { peerloomRoom, yWebrtcRoom, type Setting } from './rooms.ts';
+import { peerloomRoom, yWebrtcRoom, type Room, type Setting } from './rooms.ts';
 
 const conformance = process.env.PEERLOOM_CONFORMANCE ?? join(ROOT, '..', 'shared', 'conformance');
 const { values } = parseArgs({
@@ -34,9 +34,10 @@ const { values } = parseArgs({
     runs: { type: 'string', default: '5' },
     keys: { type: 'string', default: '5000' },
     history: { type: 'string', default: '40000' },
-    only: { type: 'string', default: 'join,network,signatures,slow' },
+    only: { type: 'string', default: 'join,languages,network,signatures,slow' },
     stay: { type: 'string', default: '300' },
     checkout: { type: 'string' },
+    beside: { type: 'string' },
   },
 });
 
@@ -52,20 +53,48 @@ async function measureJoining(setting: Setting, guests: Browser, runs: number): 
     peerloomRoom(setting, keys, { hasMailbox: true }),
     peerloomRoom(setting, keys, { hasMailbox: false }),
   ]);
-  const cases = [
+  await timeJoins(guests, runs, [
     { subject: 'invitation', library: 'y-webrtc', room: theirs },
     { subject: 'invitation', library: 'peerloom', room: usual },
     { subject: 'invitation, no mailbox', library: 'peerloom', room: bare },
     { subject: 'invitation, no UDP', library: 'peerloom', room: usual, blocksUdp: true },
+  ]);
+}
+
+async function measureLanguages(setting: Setting, guests: Browser, runs: number): Promise<void> {
+  const roomOf = (checkout: string) =>
+    peerloomRoom({ ...setting, checkout }, keysFor('keys'), { hasMailbox: true });
+  const room = await roomOf(setting.checkout);
+  const cases: JoinCase[] = [
+    { subject: 'in English', library: 'peerloom', room },
+    { subject: 'in German', library: 'peerloom', room, locale: 'de-DE' },
   ];
+  if (values.beside !== undefined)
+    cases.push({
+      subject: 'in English',
+      library: 'other version',
+      room: await roomOf(resolve(values.beside)),
+    });
+  await timeJoins(guests, runs, cases);
+}
+
+interface JoinCase {
+  readonly subject: string;
+  readonly library: string;
+  readonly room: Room;
+  readonly blocksUdp?: boolean;
+  readonly locale?: string;
+}
+
+async function timeJoins(guests: Browser, runs: number, cases: readonly JoinCase[]): Promise<void> {
   // Run 0 warms up the servers, which compress each file once, and the members.
   for (let run = 0; run <= runs; run++)
-    for (const { room, blocksUdp = false, ...row } of cases) {
+    for (const { room, blocksUdp = false, locale, ...row } of cases) {
       room.line.blocksUdp = blocksUdp;
-      const guest = await Guest.join(guests, room);
+      const guest = await Guest.join(guests, room, locale);
       await guest.leave();
       // Otherwise the next guest would be timed on the last one's word, which only a link could bring.
-      if (room === usual) await room.member.page.evaluate('peerloom.session.mailbox.sync()');
+      if (room.hasMailbox) await room.member.page.evaluate('peerloom.session.mailbox.sync()');
       if (run === 0) continue;
       const { textMs, editMs, requests } = guest.arrival;
       samples.add({ ...row, measure: 'text', unit: 'ms' }, textMs);
@@ -169,6 +198,7 @@ function targets() {
 
 const parts = new Map([
   ['join', measureJoining],
+  ['languages', measureLanguages],
   ['network', measureNetwork],
   ['signatures', measureSignatures],
   ['slow', measureSlowLines],

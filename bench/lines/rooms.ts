@@ -21,6 +21,7 @@ export interface Room {
   readonly member: Device;
   /** It leads through the line. */
   readonly invitation: string;
+  readonly hasMailbox?: boolean;
 }
 
 export interface Setting {
@@ -60,7 +61,7 @@ export async function peerloomRoom(
   await member.until('peerloom.session.mailbox?.status.isFirstFetchDone');
   if (hasMailbox) await fillMailbox(member);
   const link = await member.page.evaluate<string>('peerloom.session.shareLink()');
-  return { line, member, invitation: link.replace(`:${port}`, `:${linePort}`) };
+  return { line, member, hasMailbox, invitation: link.replace(`:${port}`, `:${linePort}`) };
 }
 
 async function fillMailbox(member: Device): Promise<void> {

@@ -2,7 +2,6 @@
 import type { Browser } from '@playwright/test';
 import { atRest } from '../../src/app/testing/at-rest.ts';
 import { Keys } from '../keys.ts';
-import { lengthenWords } from '../longer-words.ts';
 import type { AppServer } from '../server.ts';
 import { expect, test } from '../test.ts';
 import { Writer, allEqual } from '../writer.ts';
@@ -142,24 +141,6 @@ test('a guest whom nobody awaits', async ({ browser, server }) => {
   const guest = await Writer.open(await browser.newContext(screens.phone), link);
   await expect(guest.page.locator('ws-waiting').getByRole('heading')).toBeVisible();
   await shot(guest, 'waiting');
-});
-
-test('longer words', async ({ browser, server }) => {
-  const yoko = await open(browser, server.url, 'Yoko', screens.small);
-  await yoko.page.keyboard.insertText(plan);
-  const ana = await open(browser, await yoko.shareLink(), 'Ana');
-  await allEqual([yoko, ana], text => text === plan);
-  await yoko.connectedTo(1);
-  await yoko.openPill();
-  await yoko.page.evaluate(lengthenWords);
-  await shot(yoko, 'longer-words');
-  for (const place of ['settings', 'home']) {
-    await yoko.page.goto(`${server.url}/#/${place}`);
-    await yoko.page.reload();
-    await expect(yoko.page.locator(`ws-${place}`).getByRole('heading', { level: 2 })).toBeVisible();
-    await yoko.page.evaluate(lengthenWords);
-    await shot(yoko, `longer-words-${place}`);
-  }
 });
 
 test('paper, from the browser’s own menu', async ({ browser, server }) => {

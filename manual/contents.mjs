@@ -13,6 +13,7 @@ export const CONTENTS = {
       'docs/editing.md',
       'docs/guest-links.md',
       'docs/notifications.md',
+      'docs/languages.md',
       'docs/files.md',
       'docs/importing.md',
       'docs/export.md',

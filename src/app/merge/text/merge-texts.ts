@@ -20,7 +20,7 @@ import { isReadingInserts } from './older-inserts.ts';
 import { lineStartsIn } from './own-lines.ts';
 import { editsIn, weavesOf, type Weave } from './read-weaves.ts';
 import { repairMarkup } from './repair-markup.ts';
-import { isTypo, replacementsIn, type Replacement } from './replacements.ts';
+import { isRestored, isTypo, replacementsIn, type Replacement } from './replacements.ts';
 import { Repair, shownOf, split, splitCells, textOf, unreadable, type Char, type Edit } from './weave.ts';
 import type { Batches } from '../../../replica/documents/text-ops.ts';
 import { undoneRivals } from './undone-rivals.ts';
@@ -79,12 +79,12 @@ function examine(
       start => inline.find(({ at, isShown }) => isShown && at >= start.at)?.at ?? [],
     ),
   );
-  // The insertion of a typo may be older than the recent edits.
-  const typos = new Set(
-    chars.filter(char => isTypo(char) && !joinsNumbers(page.text, char.at)).map(({ id }) => id),
-  );
+  // The insertion of a typo or of a copy may be older than the recent edits.
+  const idsOf = (test: (char: Char) => boolean) => new Set(chars.filter(test).map(({ id }) => id));
+  const typos = idsOf(char => isTypo(char) && (isRestored(char) || !joinsNumbers(page.text, char.at)));
+  const kinds = { marks, typos, restored: idsOf(isRestored) };
   const found = partsOf(inline, inlineStarts).flatMap(part =>
-    replacementsIn(part.chars, marks, typos, part.isCell, repair),
+    replacementsIn(part.chars, kinds, part.isCell, repair),
   );
   found.push(...moved);
   if (isIncomplete(recent)) return found;

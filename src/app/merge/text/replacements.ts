@@ -65,7 +65,7 @@ function sidesOf(letters: readonly Char[]): Side[] {
 }
 
 /** Devices delete each other's copies of such a character, which corrects nothing. */
-const isRestored = ({ insertedBy }: Char): boolean => insertedBy !== undefined && isUndo(insertedBy);
+export const isRestored = ({ insertedBy }: Char): boolean => insertedBy !== undefined && isUndo(insertedBy);
 
 const typoLifeMsMax = 3000;
 
@@ -164,13 +164,12 @@ function sharedSeparators(chars: readonly Char[], isSeparator: (char: Char) => b
 }
 
 /**
- * `marks`: those of the characters that are formatting. `typos`: the very `id` objects of those that pass `isTypo`.
- * The same replacement by all is made to stand once.
+ * `marks`: those of the characters that are formatting. `typos`, `restored`: the very `id` objects of those that pass
+ * `isTypo` and `isRestored`. The same replacement by all is made to stand once.
  */
 export function replacementsIn(
   chars: readonly Char[],
-  marks: ReadonlySet<Char>,
-  typos: ReadonlySet<OpId>,
+  { marks, typos, restored }: { marks: Set<Char>; typos: Set<OpId>; restored: Set<OpId> },
   isCell: boolean,
   repair: Repair,
 ): Replacement[] {
@@ -247,7 +246,7 @@ export function replacementsIn(
     const isCorrected = views.some(
       view =>
         view.some(char => corrections.has(char)) &&
-        old.some(char => !view.includes(char) && !isRestored(char)),
+        old.some(char => !view.includes(char) && !restored.has(char.id)),
     );
     if (isCorrected && isGarbled(value, base, sides)) return replacementOf(letters, value, base, sides);
     for (const own of areRivals ? typed : []) {

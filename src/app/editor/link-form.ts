@@ -7,7 +7,7 @@ import { safeHref } from '../../workspace/export/safe-href.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
 import { linkAt, linkTo, linkWords } from './link-edits.ts';
 import { addressAround } from './links.ts';
-import { linkWords } from './words.ts';
+import { linkFormWords } from './words.ts';
 
 export const linkFormAsked = StateEffect.define();
 export const askForLink = (view: EditorView): void => view.dispatch({ effects: linkFormAsked.of(null) });
@@ -34,7 +34,7 @@ export function linkForm(view: EditorView, close: () => void): TemplateResult {
     const href = typed === '' || typed === address ? typed : hrefOf(typed);
     if (href === undefined) {
       form.querySelector('input')?.setAttribute('aria-invalid', 'true');
-      form.querySelector('[role=alert]')?.replaceChildren(linkWords.invalid);
+      form.querySelector('[role=alert]')?.replaceChildren(linkFormWords.invalid);
     } else write(href, text !== '' && text === words.trim() ? undefined : escapeWords(text || typed));
   };
   const key = (event: KeyboardEvent): void => {
@@ -45,29 +45,29 @@ export function linkForm(view: EditorView, close: () => void): TemplateResult {
   };
   return html`<form @submit=${submit} @keydown=${key}>
     <label
-      >${linkWords.address}<input
+      >${linkFormWords.address}<input
         type="text"
         inputmode="url"
-        aria-label=${linkWords.addressLabel}
-        placeholder=${linkWords.paste}
+        aria-label=${linkFormWords.addressLabel}
+        placeholder=${linkFormWords.paste}
         autocomplete="off"
         autocapitalize="off"
         spellcheck="false"
         .defaultValue=${address}
     /></label>
     <label
-      >${linkWords.text}<input
+      >${linkFormWords.text}<input
         type="text"
         dir="auto"
-        aria-label=${linkWords.textLabel}
+        aria-label=${linkFormWords.textLabel}
         autocomplete="off"
         .defaultValue=${words}
     /></label>
     <div role="alert"></div>
     <p>
-      ${address ? html`<button type="button" @click=${() => write('')}>${linkWords.remove}</button>` : nothing}
-      <button type="button" @click=${close}>${linkWords.cancel}</button>
-      <button type="submit">${address ? linkWords.save : linkWords.create}</button>
+      ${address ? html`<button type="button" @click=${() => write('')}>${linkFormWords.remove}</button>` : nothing}
+      <button type="button" @click=${close}>${linkFormWords.cancel}</button>
+      <button type="submit">${address ? linkFormWords.save : linkFormWords.create}</button>
     </p>
   </form>`;
 }

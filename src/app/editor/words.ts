@@ -69,7 +69,7 @@ export const barWords = {
   people: t('editor.bar.people', 'People'),
 };
 
-export const linkWords = {
+export const linkFormWords = {
   address: t('editor.link.address', 'Address'),
   addressLabel: t('editor.link.addressLabel', 'Address of the link'),
   paste: t('editor.link.paste', 'Paste an address'),

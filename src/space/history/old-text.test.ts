@@ -52,7 +52,12 @@ test.for(origins)('replacements of text from %s compete', { tags: 'rest' }, orig
     search();
     await scene.settle();
     const found = search()?.flatMap(({ recent }) =>
-      replacementsIn(recent, new Set(), new Set(), false, new Repair()),
+      replacementsIn(
+        recent,
+        { marks: new Set(), typos: new Set(), restored: new Set() },
+        false,
+        new Repair(),
+      ),
     );
     expect(found?.flatMap(({ versions }) => versions.map(({ text }) => text)).sort()).toEqual(['150', '185']);
   });

@@ -158,7 +158,11 @@ export function followMoves(
       repair.moves.push([old[0]?.at ?? 0, move.copy[0]?.at ?? 0]);
       followTick(move, line.chars, roles, repair);
       const words = line.chars.filter(char => old.includes(char) || roles.get(char)?.type !== 'prefix');
-      const isShort = isShortValue(textOf(words.filter(isTypedOn)));
+      // A further word corrects nothing, and may be the start of a sentence.
+      const isAdded =
+        old.every(char => roles.has(char) || words.includes(char)) &&
+        split(words, isBlank).some(({ chars: word }) => word.length > 0 && word.every(isTypedOn));
+      const isShort = !isAdded && isShortValue(textOf(words.filter(isTypedOn)));
       const found = isShort ? correctionOf(move, line.chars, edit, roles) : [];
       const isCarried = !isShort && move.copy.every(({ isShown }) => isShown);
       if (isCarried) carryProse(move, words, page.text, repair);

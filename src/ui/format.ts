@@ -67,6 +67,14 @@ export function formatDate(at: Date | number, options: Intl.DateTimeFormatOption
   return Number.isNaN(new Date(at).getTime()) ? '?' : dateFormat(options).format(at);
 }
 
+export const formatRange = (fromMs: number, toMs: number, options: Intl.DateTimeFormatOptions): string =>
+  dateFormat(options).formatRange(fromMs, toMs);
+
+const relativeFormat = /* @__PURE__ */ cachedIntl(locale => new Intl.RelativeTimeFormat(locale));
+/** `3 hours ago`. */
+export const agoOf = (count: number, unit: Intl.RelativeTimeFormatUnit): string =>
+  relativeFormat().format(-count, unit);
+
 /** `18:40` or `6:40 PM`. */
 export const clockOf = (at: Date | number): string => formatDate(at, { timeStyle: 'short' });
 /** `3 November 2026`. */

@@ -7,7 +7,7 @@ import { toHex } from '../../base/bytes.ts';
 import { GuestClient } from '../../guests/client.ts';
 import { viewTokenOf } from '../../guests/keys.ts';
 import { GuestScreen } from '../../guests/page/screen.ts';
-import { en } from '../../guests/page/words/en.ts';
+import { words as pageWords } from '../../guests/page/words.ts';
 import { idOf, signPut, type Host } from '../../guests/parts.ts';
 import { endingOf, receiptKeyOf, sealView } from '../../guests/view.ts';
 import type { PollContent, Receipt, ReceivedRequest, SheetContent, View } from '../../guests/view.ts';
@@ -17,6 +17,7 @@ import { hashCurves } from '../../sim/locks/curves.ts';
 import { aesGcm } from '../../space/web/aes-gcm.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 
+const en = pageWords();
 const tools = {
   curves: hashCurves(nobleCrypto),
   cipher: aesGcm,

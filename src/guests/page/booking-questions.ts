@@ -19,7 +19,7 @@ const clashesOf = (client: GuestClient, content: SheetContent, slot: Slot): stri
     person.requests.filter(stands).flatMap(request => {
       const other = slotOf(content, request);
       return other && other.id !== slot.id && overlaps(other, slot)
-        ? words.clash(nameOf(client, person), titleOf(other))
+        ? words().clash(nameOf(client, person), titleOf(other))
         : [];
     }),
   );
@@ -37,7 +37,7 @@ export async function askBeforeBooking(
   const check = ({ target }: Event): void => {
     const field = target as HTMLInputElement;
     field.setCustomValidity(
-      field.value === '' || client.fitsReply(name, field.value) ? '' : words.replyTooLong,
+      field.value === '' || client.fitsReply(name, field.value) ? '' : words().replyTooLong,
     );
   };
   const { choice, fields } = await showDialog(
@@ -55,15 +55,15 @@ export async function askBeforeBooking(
           maxlength=${guestLimits.replyLength}
           @input=${check}
         />
-        <p class="quiet">${words.replyHelp}</p>`
+        <p class="quiet">${words().replyHelp}</p>`
     }
-    ${choices(words.who.back, clashes.length > 0 ? words.bookAnyway : words.book)}`,
+    ${choices(words().who.back, clashes.length > 0 ? words().bookAnyway : words().book)}`,
   );
   return choice === 'yes' ? ((fields.get('reply') as string | null) ?? '') : undefined;
 }
 
 export async function askBeforeCancelling(name: string, title: string): Promise<boolean> {
-  const { question, no, yes } = words.cancelling;
+  const { question, no, yes } = words().cancelling;
   const body = html`<p><bdi>${name}</bdi>: <bdi>${title}</bdi></p>
     ${choices(no, yes)}`;
   return (await showDialog(question, body)).choice === 'yes';

@@ -19,7 +19,7 @@ export function calendarButton(
       Date.now(),
       'items' in content ? content.description : '',
     );
-    saveFile(`${title || words.untitled}.ics`, new Blob([text], { type: 'text/calendar' }));
+    saveFile(`${title || words().untitled}.ics`, new Blob([text], { type: 'text/calendar' }));
   };
-  return html`<button type="button" @click=${save}>${words.calendar}</button>`;
+  return html`<button type="button" @click=${save}>${words().calendar}</button>`;
 }

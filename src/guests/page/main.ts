@@ -7,10 +7,11 @@ import { GuestClient, type GuestPorts } from '../client.ts';
 import { decodeFragment } from '../keys.ts';
 import type { Host } from '../parts.ts';
 import { GuestScreen, showMessage } from './screen.ts';
-import { language, words } from './words.ts';
+import { words } from './words.ts';
 import { ringUntilTaken } from '../../push/client.ts';
 import '../../ui/tokens.css';
 import './guest.css';
+import { loadLanguage } from '../../ui/language.ts';
 
 /** Quick at first, for an organiser who is online. 200 guests behind one address stay within the host's default rate. */
 const pollMs = { first: 500, waiting: 20_000, idle: 60_000 };
@@ -50,7 +51,7 @@ function pageStorage(): GuestPorts['storage'] {
 function start(root: HTMLElement): void {
   const link = decodeFragment(location.hash.slice(1));
   if (link === undefined || !isSecureContext) {
-    showMessage(root, link ? words.insecure : words.link.damaged);
+    showMessage(root, link ? words().insecure : words().link.damaged);
     return;
   }
   const randomBytes = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length));
@@ -77,7 +78,7 @@ function start(root: HTMLElement): void {
     } catch (error) {
       // Whoever makes a link can sign a view of any shape.
       console.error(error);
-      showMessage(root, words.link.damaged);
+      showMessage(root, words().link.damaged);
     }
     const isWaiting =
       client.state !== 'open' ||
@@ -93,6 +94,6 @@ function start(root: HTMLElement): void {
   void poll(pollMs.first);
 }
 
-document.documentElement.lang = language;
 addEventListener('hashchange', () => location.reload());
-start(document.querySelector('main') ?? document.body);
+// No top-level await, for iOS 16.
+void loadLanguage().then(() => start(document.querySelector('main') ?? document.body));

@@ -12,6 +12,7 @@ import type { PersonalLinks } from './personal-links.ts';
 import { isComing, slotOf } from './slots.ts';
 import { stateLine } from './state-line.ts';
 import { words } from './words.ts';
+import { withLocalDates } from '../../ui/wall-dates.ts';
 
 /** It comes first, so that it is on the first screen. */
 const isChanged = ({ was, shownAs, state }: ShownRequest): boolean =>
@@ -19,8 +20,8 @@ const isChanged = ({ was, shownAs, state }: ShownRequest): boolean =>
 
 export function requestState(view: View, person: GuestPerson, request: ShownRequest): TemplateResult {
   const forecast = forecastOf(view, person, request);
-  const seat = request.place > 0 ? `${words.seat} ${String(request.place)}: ` : '';
-  return stateLine(request.state, seat, forecast && words.forecast[forecast]);
+  const seat = request.place > 0 ? `${words().seatNumber(request.place)}: ` : '';
+  return stateLine(request.state, seat, forecast && words().forecast[forecast]);
 }
 
 export function ownBookings(
@@ -47,20 +48,21 @@ export function ownBookings(
     person: GuestPerson,
     { request, slot }: ReturnType<typeof shownOf>[number],
   ): TemplateResult => {
-    const { item, state, was } = request;
-    const title = slot ? titleOf(slot) : (was ?? words.gone);
+    const { item, state } = request;
+    const was = request.was && withLocalDates(request.was);
+    const title = slot ? titleOf(slot) : (was ?? words().gone);
     const isMoved = slot?.id.endsWith(item.slice(nodeHashOf(item).length)) === false;
     return html`<li>
       ${
         slot
           ? html`<p dir="auto"><strong>${title}</strong></p>
               ${requestState(view, person, request)}`
-          : html`<p class="problem">${was ? words.deleted(was) : words.gone}</p>`
+          : html`<p class="problem">${was ? words().deleted(was) : words().gone}</p>`
       }
-      ${slot && (was ?? isMoved) ? html`<p class="problem">${isMoved ? words.moved : nothing} ${was && (isMoved ? words.before(was) : words.changed(was, title))}</p>` : nothing}
+      ${slot && (was ?? isMoved) ? html`<p class="problem">${isMoved ? words().moved : nothing} ${was && (isMoved ? words().before(was) : words().changed(was, title))}</p>` : nothing}
       <div class="actions">
         ${slot && state === 'confirmed' ? calendarButton(view, slot) : nothing}
-        ${stands(request) ? html`<button type="button" aria-label="${words.cancel}: ${title}" @click=${() => cancel(person, request, title)}>${words.cancel}</button>` : nothing}
+        ${stands(request) ? html`<button type="button" aria-label="${words().cancel}: ${title}" @click=${() => cancel(person, request, title)}>${words().cancel}</button>` : nothing}
       </div>
     </li>`;
   };
@@ -72,7 +74,7 @@ export function ownBookings(
     requests.some(({ state }) => state === 'sent' || state === 'received'),
   );
   return html`<section class="own" aria-labelledby="own">
-    <h2 id="own">${words.ownBookings}</h2>
+    <h2 id="own">${words().ownBookings}</h2>
     ${people.map(
       person =>
         html`<div class="card">
@@ -86,6 +88,6 @@ export function ownBookings(
           </ul>
         </div>`,
     )}
-    ${isWaiting ? html`<p class="quiet">${words.checkLater}</p>` : nothing}
+    ${isWaiting ? html`<p class="quiet">${words().checkLater}</p>` : nothing}
   </section>`;
 }

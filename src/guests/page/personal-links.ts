@@ -16,7 +16,7 @@ export class PersonalLinks {
   }
 
   button(person: GuestPerson): TemplateResult {
-    const label = this.#isCopied(person) ? words.copied : words.copyPersonal;
+    const label = this.#isCopied(person) ? words().copied : words().copyPersonal;
     return html`<button
       type="button"
       aria-label="${label}: ${nameOf(this.#client, person)}"
@@ -30,17 +30,17 @@ export class PersonalLinks {
   copied(person: GuestPerson): TemplateResult | typeof nothing {
     if (this.#last?.person !== person) return nothing;
     return html`${this.#field(person)}
-      <p class="quiet">${words.personalHelp}</p>`;
+      <p class="quiet">${words().personalHelp}</p>`;
   }
 
   section(person: GuestPerson): TemplateResult {
     return html`<section>
-      <label for="personal">${words.personal}</label>
-      <p class="quiet">${words.personalHelp}</p>
+      <label for="personal">${words().personal}</label>
+      <p class="quiet">${words().personalHelp}</p>
       <div class="row">
         ${this.#field(person)}
         <button type="button" @click=${() => this.#copy(person)}>
-          ${this.#isCopied(person) ? words.copied : words.copy}
+          ${this.#isCopied(person) ? words().copied : words().copy}
         </button>
       </div>
     </section>`;
@@ -51,7 +51,7 @@ export class PersonalLinks {
       id="personal"
       type="text"
       readonly
-      aria-label=${words.personal}
+      aria-label=${words().personal}
       .value=${this.#hrefOf(person)}
     />`;
   }

@@ -3,8 +3,9 @@ import { live } from 'lit/directives/live.js';
 import type { GuestAnswer, GuestReply } from '../answer.ts';
 import type { PollContent, Receipt, View } from '../view.ts';
 import { titleOf } from './dates.ts';
-import { words } from './words.ts';
+import { words, shownName } from './words.ts';
 import { calendarButton } from './calendar-button.ts';
+import { withLocalDates } from '../../ui/wall-dates.ts';
 
 type Replies = GuestAnswer['replies'];
 
@@ -14,13 +15,13 @@ export function pollNewsOf(view: View, { items }: PollContent, receipt: Receipt 
   const changes = receipt?.changes?.map(({ was, item }) => {
     const now = items.find(({ id }) => id === item);
     return html`<p class="problem">
-      ${now ? words.changed(was, titleOf(now)) : words.deleted(was || words.untitled)}
+      ${now ? words().changed(withLocalDates(was), titleOf(now)) : words().deleted(withLocalDates(was) || words().untitled)}
     </p>`;
   });
   return html`${
     chosen &&
     html`<div class="card safe">
-      <p><strong>${words.chosen}</strong></p>
+      <p><strong>${words().chosen}</strong></p>
       <h2 dir="auto">${titleOf(chosen)}</h2>
       ${calendarButton(view, chosen)}
     </div>`
@@ -61,8 +62,8 @@ export function pollOf(
   const total = (at: number, reply: GuestReply, count: number): TemplateResult => {
     const names = people.flatMap(([name, given]) => (given[at] === reply ? name : []));
     return html`<p class="quiet">
-      ${choice === 'dates' ? words.replies[reply] : words.votes}:
-      ${count}${names.map(name => html` · <bdi>${name}</bdi>`)}
+      ${choice === 'dates' ? words().replies[reply] : words().votes}:
+      ${count}${names.map(name => html` · <bdi>${shownName(name)}</bdi>`)}
     </p>`;
   };
   const isNone = items.length > 0 && items.every(({ id }) => replies[id] === 'n');
@@ -77,20 +78,20 @@ export function pollOf(
               ? html`<fieldset>
                   <legend dir="auto">${titleOf(item)}</legend>
                   <div class="options">
-                    ${(['y', 'm', 'n'] as const).map(reply => option(item.id, reply, words.replies[reply]))}
+                    ${(['y', 'm', 'n'] as const).map(reply => option(item.id, reply, words().replies[reply]))}
                   </div>
                 </fieldset>`
               : option(item.id, 'y', titleOf(item))
           }
-          ${item.isChosen && html`<p class="safe"><strong>${words.chosen}</strong></p>`}
-          ${choice === 'dates' && hasAnswered && changed && !replies[item.id] ? html`<p class="waiting"><strong>${words.unanswered}</strong></p>` : nothing}
+          ${item.isChosen && html`<p class="safe"><strong>${words().chosen}</strong></p>`}
+          ${choice === 'dates' && hasAnswered && changed && !replies[item.id] ? html`<p class="waiting"><strong>${words().unanswered}</strong></p>` : nothing}
           ${total(at, 'y', item.yes)} ${item.maybe > 0 ? total(at, 'm', item.maybe) : nothing}
         </li>`,
     )}
     <li>
       <label class="option">
         <input type="checkbox" .checked=${live(isNone)} ?disabled=${!changed} @change=${toggleNone} />
-        ${words.none}
+        ${words().none}
       </label>
     </li>
   </ul>`;

@@ -52,11 +52,14 @@ export class GuestScreen {
   render(): void {
     const { view, state, failure } = this.#client;
     if (view === undefined) {
-      showMessage(this.#root, failure ? words.unreachable : words.link[state === 'open' ? 'loading' : state]);
+      showMessage(
+        this.#root,
+        failure ? words().unreachable : words().link[state === 'open' ? 'loading' : state],
+      );
       return;
     }
     const { content } = view;
-    const title = view.title || words.untitled;
+    const title = view.title || words().untitled;
     const isFull = failure?.endsWith('-full') === true;
     document.title = title;
     this.#draft ??= this.#client.restoreDraft();
@@ -64,14 +67,14 @@ export class GuestScreen {
     render(
       html`${content.kind === 'page' ? nothing : html`<h1 dir="auto">${title}</h1>`}
         <p class="quiet">
-          ${words.updated(ageOf(content.kind === 'page' ? content.atMs : view.atMs))}
-          ${this.#client.waiting > 0 ? words.waiting(this.#client.waiting) : nothing}
+          ${words().updated(ageOf(content.kind === 'page' ? content.atMs : view.atMs))}
+          ${this.#client.waiting > 0 ? words().waiting(this.#client.waiting) : nothing}
         </p>
         <div role="alert">
-          ${failure && html`<p class="problem">${isFull ? words.hostFull : words.unreachable}</p>`}
+          ${failure && html`<p class="problem">${isFull ? words().hostFull : words().unreachable}</p>`}
         </div>
-        ${content.kind === 'page' ? pageOf(title, content.nodes) : content.kind === 'paused' ? html`<p>${words.paused}</p>` : this.#answering(view, content)}
-        <footer class="quiet">${words.footer}</footer>`,
+        ${content.kind === 'page' ? pageOf(title, content.nodes) : content.kind === 'paused' ? html`<p>${words().paused}</p>` : this.#answering(view, content)}
+        <footer class="quiet">${words().footer}</footer>`,
       this.#root,
     );
     // The own bookings grow above the form. Not every browser keeps the times under the finger.
@@ -90,7 +93,7 @@ export class GuestScreen {
     const client = this.#client;
     const name = this.#name;
     const field = this.#root.querySelector<HTMLInputElement>('#name');
-    field?.setCustomValidity(cleanGuestName(name) === '' ? words.nameNeeded : '');
+    field?.setCustomValidity(cleanGuestName(name) === '' ? words().nameNeeded : '');
     if (this.#sending === 'busy' || field?.reportValidity() === false) return undefined;
     const meant = client.isOtherName(name) ? await askWhoIsMeant(client, name) : client.person;
     client.person = meant ?? client.person;
@@ -158,13 +161,13 @@ export class GuestScreen {
       member.answersForOthers = true;
       this.#choose(person);
     };
-    return html`${titleWas && html`<p class="problem">${words.changed(titleWas, view.title)}</p>`}
+    return html`${titleWas && html`<p class="problem">${words().changed(titleWas, view.title)}</p>`}
       <div aria-live="polite">
         ${content.kind === 'poll' ? pollNewsOf(view, content, person.receipt) : ownBookings(this.#client, view, content, this.#links, (...request) => void this.#cancel(...request))}
       </div>
       ${content.description && descriptionOf(content.description)}
-      ${member.href && html`<p class="card">${words.member} <a href=${member.href}>${words.openInApp}</a></p>`}
-      ${member.href && !member.answersForOthers ? html`<button type="button" @click=${forOthers}>${words.someoneElse}</button>` : this.#form(view, content)}`;
+      ${member.href && html`<p class="card">${words().member} <a href=${member.href}>${words().openInApp}</a></p>`}
+      ${member.href && !member.answersForOthers ? html`<button type="button" @click=${forOthers}>${words().someoneElse}</button>` : this.#form(view, content)}`;
   }
 
   #form({ showsNames, isFull }: View, content: PollContent | SheetContent): TemplateResult {
@@ -192,7 +195,7 @@ export class GuestScreen {
         ${peopleOf(client, !isClosed && !isFull, person => this.#choose(person))}
         ${
           mayAnswer
-            ? html`<label for="name">${words.name}</label>
+            ? html`<label for="name">${words().name}</label>
                 <input
                   id="name"
                   type="text"
@@ -204,10 +207,10 @@ export class GuestScreen {
                   .value=${live(this.#name)}
                   @input=${typed}
                 />
-                <p id="seen" class="quiet">${showsNames ? words.namesShown : words.namesHidden}</p>`
+                <p id="seen" class="quiet">${showsNames ? words().namesShown : words().namesHidden}</p>`
             : html`<p>
                 <strong
-                  >${isClosed ? (content.kind === 'poll' ? words.closed : words.signUpClosed) : words.full}</strong
+                  >${isClosed ? (content.kind === 'poll' ? words().closed : words().signUpClosed) : words().full}</strong
                 >
               </p>`
         }
@@ -228,14 +231,14 @@ export class GuestScreen {
         <div class="bar">
           <div role="status">${this.#delivery(content, mayAnswer)}</div>
           <div class="actions">
-            ${maySubmit ? html`<button class="primary">${words.send}</button>` : nothing}
+            ${maySubmit ? html`<button class="primary">${words().send}</button>` : nothing}
             ${
               mayAnswer && content.kind === 'poll' && Object.keys(client.answer.replies).length > 0
                 ? html`<button
                     type="button"
                     @click=${() => this.#takeBack(client.person, name => client.reply(name, {}))}
                   >
-                    ${words.withdraw}
+                    ${words().withdraw}
                   </button>`
                 : nothing
             }
@@ -250,8 +253,10 @@ export class GuestScreen {
     // Until a member has seen it, it may be part of a closed poll's last intake.
     const isSeen = view?.read.some(mark => person.sent?.part.startsWith(mark)) === true;
     if (this.#sending === 'refused')
-      return html`<p class="problem">${this.#client.isSignUpClosed ? words.signUpClosed : words.tooMany}</p>`;
-    if (this.#sending === 'empty') return html`<p class="problem">${words.choiceNeeded}</p>`;
+      return html`<p class="problem">
+        ${this.#client.isSignUpClosed ? words().signUpClosed : words().tooMany}
+      </p>`;
+    if (this.#sending === 'empty') return html`<p class="problem">${words().choiceNeeded}</p>`;
     if (mayAnswer && this.#draft?.replies !== undefined) return stateLine('changed');
     if (delivery === 'none') return nothing;
     if (

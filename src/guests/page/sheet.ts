@@ -6,7 +6,8 @@ import { stands } from '../person.ts';
 import type { SheetContent, Slot } from '../view.ts';
 import { dayOf, hoursOf, titleOf } from './dates.ts';
 import { isComing, isFor } from './slots.ts';
-import { language, words } from './words.ts';
+import { words, shownName } from './words.ts';
+import { pageLanguage } from '../../ui/language.ts';
 
 type Book = (slot: Slot, place: number) => void;
 
@@ -32,8 +33,9 @@ function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): [
   return [...groups];
 }
 
-const labelOf = ({ isOwn }: Offer): string => (isOwn ? words.bookMore : words.book);
-const namesOf = ({ names }: Slot): TemplateResult[] => names.map(name => html` · <bdi>${name}</bdi>`);
+const labelOf = ({ isOwn }: Offer): string => (isOwn ? words().bookMore : words().book);
+const namesOf = ({ names }: Slot): TemplateResult[] =>
+  names.map(name => html` · <bdi>${shownName(name)}</bdi>`);
 
 function timeButton(offer: Offer): TemplateResult {
   const { slot, isOwn, status, isContested, book } = offer;
@@ -42,7 +44,9 @@ function timeButton(offer: Offer): TemplateResult {
   const content = html`<span>${hours}</span> <small>${status}${namesOf(slot)}</small>`;
   const title = titleOf(slot);
   // Voice control needs all of the visible text in the name.
-  const name = [title, title.endsWith(hours) ? '' : hours, status, ...slot.names].filter(Boolean).join(', ');
+  const name = [title, title.endsWith(hours) ? '' : hours, status, ...slot.names.map(shownName)]
+    .filter(Boolean)
+    .join(', ');
   return book
     ? html`<button type="button" class=${look} aria-label="${labelOf(offer)}: ${name}" @click=${book}>
         ${content}
@@ -52,7 +56,7 @@ function timeButton(offer: Offer): TemplateResult {
 
 function timesOf(offers: readonly Offer[]): TemplateResult[] {
   const byName = groupBy(offers, ({ slot }) => slot.label).sort(([a], [b]) =>
-    a.localeCompare(b, language, { numeric: true }),
+    a.localeCompare(b, pageLanguage().locale, { numeric: true }),
   );
   const byDay = (some: readonly Offer[]) => groupBy(some, ({ slot }) => dayOf(slot));
   const grid = (some: readonly Offer[], showsLabels: boolean): TemplateResult =>
@@ -102,18 +106,18 @@ function rowOf(offer: Offer): TemplateResult {
     );
   const option = (seat: number): TemplateResult =>
     html`<option value=${seat}>
-      ${words.seat} ${seat}${askedPlaces.includes(seat) ? ` (${words.asked})` : ''}
+      ${words().seatNumber(seat)}${askedPlaces.includes(seat) ? ` (${words().asked})` : ''}
     </option>`;
   return html`<li class="row">
     <div>
       <h2 dir="auto">${title}</h2>
       <p class="quiet">${status}${namesOf(slot)}</p>
-      ${askedPlaces.length > 0 && free > 0 ? html`<p class="waiting"><strong>${words.queued(askedPlaces.length)}</strong></p>` : nothing}
+      ${askedPlaces.length > 0 && free > 0 ? html`<p class="waiting"><strong>${words().queued(askedPlaces.length)}</strong></p>` : nothing}
     </div>
     ${
       book &&
       seats &&
-      html`<select aria-label="${words.seat}: ${title}">
+      html`<select aria-label="${words().seat}: ${title}">
         ${repeat(seats, String, option)}
       </select>`
     }
@@ -141,11 +145,11 @@ export function sheetOf(
       if (detail < 2)
         book?.(slot, Number((currentTarget as Element).closest('li')?.querySelector('select')?.value ?? 0));
     };
-    const single = free === 0 ? words.booked : left === 0 ? words.asked : '';
+    const single = free === 0 ? words().booked : left === 0 ? words().asked : '';
     return {
       slot,
       isOwn: own.length > 0,
-      status: places > 1 ? words.free(left, places) : single,
+      status: places > 1 ? words().free(left, places) : single,
       isContested: left === 0,
       askedPlaces,
       ownPlaces: undecided.map(({ place }) => place),
@@ -154,8 +158,8 @@ export function sheetOf(
   });
   const isRow = ({ slot }: Offer): boolean => slot.when === undefined || slot.takenSeats !== undefined;
   const rows = offers.filter(isRow);
-  return html`${isAtLimit && book ? html`<p>${words.limit(limit)}</p>` : nothing}
-  ${slots.length === 0 ? html`<p>${words.nothing}</p>` : nothing}
+  return html`${isAtLimit && book ? html`<p>${words().limit(limit)}</p>` : nothing}
+  ${slots.length === 0 ? html`<p>${words().nothing}</p>` : nothing}
   ${
     rows.length === 0
       ? nothing

@@ -1,0 +1,9 @@
+/** The words within spans of time. */
+import { t } from './messages.ts';
+
+export const spanWords = {
+  allDay: () => t('format.allDay', 'All day'),
+  until: (day: string) => t('format.until', 'Until {day}', { day }),
+  fromTo: (from: string, to: string) => t('format.fromTo', '{from} to {to}', { from, to }),
+  inCity: (time: string, city: string) => t('format.inCity', '{time} in {city}', { time, city }),
+};

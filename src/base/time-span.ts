@@ -1,6 +1,6 @@
 /**
  * The time of a slot or of a poll's answer: two instants and the zone they were planned in. This
- * module stores and formats them with `Intl` alone, so a sheet is shown without loading Temporal.
+ * module stores and reads them with `Intl` alone, so a sheet is shown without loading Temporal.
  *
  * A dated item also has its time in its title, which is all that older versions show.
  */
@@ -70,35 +70,7 @@ export function wallTime(atMs: number, zone: string): WallTime {
   };
 }
 
-const cityOf = (zone: string): string => zone.slice(zone.lastIndexOf('/') + 1).replaceAll('_', ' ');
-
-export interface ShownSpan extends Pick<WallTime, 'date' | 'day'> {
-  /** `09:00–10:00`, `All day`. */
-  readonly hours: string;
-  /** `15:00 in Berlin`, if the clocks there show another time; otherwise empty. */
-  readonly elsewhere: string;
-}
-
-/** The span as someone in `viewer`'s zone reads it. */
-export function showSpan(
-  { startMs, endMs, zone, isAllDay }: TimeSpan,
-  viewer: string,
-  dayOf = (wall: WallTime): string => wall.day,
-): ShownSpan {
-  const where = isAllDay ? zone : viewer;
-  const first = wallTime(startMs, where);
-  const [{ date, time }, day] = [first, dayOf(first)];
-  const last = wallTime(Math.max(startMs, endMs - 1), where);
-  if (isAllDay)
-    return { date, day, hours: last.date === date ? 'All day' : `Until ${dayOf(last)}`, elsewhere: '' };
-  const end = wallTime(endMs, where);
-  const hours = last.date === date ? `${time}–${end.time}` : `${time} to ${dayOf(end)}, ${end.time}`;
-  const there = zone === viewer ? undefined : wallTime(startMs, zone);
-  if (there === undefined || (there.date === date && there.time === time))
-    return { date, day, hours, elsewhere: '' };
-  const weekday = there.date === date ? '' : `${there.day.slice(0, 3)} `;
-  return { date, day, hours, elsewhere: `${weekday}${there.time} in ${cityOf(zone)}` };
-}
+export const cityOf = (zone: string): string => zone.slice(zone.lastIndexOf('/') + 1).replaceAll('_', ' ');
 
 /** `Sat 2 Jan 2027, 09:00–10:00 (Berlin)`. It is stored, so it is the same in every language and version. */
 export function spanText({ startMs, endMs, zone, isAllDay }: TimeSpan): string {

@@ -655,3 +655,17 @@ test(
       30,
     ),
 );
+
+test('unsent ticks survive a reload, until an answer is sent', () =>
+  withLink(pollId, async ({ world, link }) => {
+    const storage = new Map<string, string>();
+    const reload = () => openAsGuest(world, link, storage);
+    const first = await reload();
+    const draft = { name: 'Quin', replies: { [itemsOf(first)[0]!]: 'y' as const } };
+    first.storeDraft(draft);
+    const second = await reload();
+    expect(second.restoreDraft()).toEqual(draft);
+    await second.reply(draft.name, draft.replies);
+    second.storeDraft({});
+    expect((await reload()).restoreDraft()).toEqual({});
+  }));

@@ -9,7 +9,8 @@ import type { GroupView, RecoveryRefusal } from '../replica/group/view.ts';
 import type { Wish } from '../bookings/booking-sheet.ts';
 import { nameOf } from './names.ts';
 import type { Tone } from './pill-words.ts';
-import { countOf } from './quantities.ts';
+import { t } from './messages.ts';
+import { numberOf, wholeListOf } from './format.ts';
 
 export interface WishWords {
   readonly tone: Tone;
@@ -19,6 +20,8 @@ export interface WishWords {
   /** What its author may do about it. */
   readonly actions: readonly ('confirm' | 'withdraw' | 'let-go' | 'cancel' | 'put-away')[];
 }
+
+const seatNumber = (place: number): string => t('booking.seatNumber', 'No. {place}.', { place });
 
 const isDecided = (state: WishState): boolean => state.type === 'confirmed';
 
@@ -50,13 +53,17 @@ export function wishWords(
   },
 ): WishWords {
   if (state !== undefined && isDecided(state) && !isWithdrawn && 'place' in state) {
-    const which = place === 0 && isNumbered ? `No. ${String(state.place)}. ` : '';
+    const which = place === 0 && isNumbered ? `${seatNumber(state.place)} ` : '';
     return {
       tone: 'safe',
-      words: `${which}Confirmed`,
+      words: which + t('booking.confirmed', 'Confirmed'),
       // A device that knows it only from the decider's record has no count.
       ...(agreed > 0 && {
-        more: `${String(agreed)} of ${countOf(group?.voters.length ?? agreed, 'device')} agreed`,
+        more: t(
+          'booking.agreed',
+          '{voters, plural, one {{agreed} of {voters} device agreed} other {{agreed} of {voters} devices agreed}}',
+          { voters: group?.voters.length ?? agreed, agreed },
+        ),
       }),
       actions: ['cancel'],
     };
@@ -64,41 +71,72 @@ export function wishWords(
   if (state?.type === 'taken')
     return {
       tone: 'broken',
-      words: owner === undefined ? 'Taken' : `Taken by ${owner}`,
+      words:
+        owner === undefined
+          ? t('booking.taken', 'Taken')
+          : t('booking.takenBy', 'Taken by {owner}', { owner: nameOf(owner) }),
       actions: ['put-away'],
     };
   // The ticket that the device had in hand was released, or the device was removed.
   if (state?.type === 'cancelled' && !isWithdrawn)
-    return { tone: 'broken', words: 'No longer confirmed', actions: ['put-away'] };
+    return { tone: 'broken', words: t('booking.revoked', 'No longer confirmed'), actions: ['put-away'] };
   if (state?.type === 'expired')
-    return { tone: 'broken', words: 'No longer held: the time ran out', actions: ['put-away'] };
+    return {
+      tone: 'broken',
+      words: t('booking.expired', 'No longer held: the time ran out'),
+      actions: ['put-away'],
+    };
   if (state?.type === 'reserved' && isHeld && !isWanted && !isWithdrawn) {
-    const which = place === 0 && isNumbered ? `No. ${String(state.place)}. ` : '';
-    const waits = group?.decides === true ? '' : `. You can confirm it when ${next} is online`;
+    const which = place === 0 && isNumbered ? `${seatNumber(state.place)} ` : '';
     return {
       tone: 'waiting',
-      words: `${which}Held until ${heldUntil}${waits}`,
+      words:
+        which +
+        (group?.decides === true
+          ? t('booking.held', 'Held until {heldUntil}', { heldUntil })
+          : t('booking.heldWaiting', 'Held until {heldUntil}. You can confirm it when {next} is online', {
+              heldUntil,
+              next,
+            })),
       actions: ['confirm', 'let-go'],
     };
   }
   const isAsked = canDecide(group);
   if (isWithdrawn) {
     const words =
-      state === undefined ? 'Cancelled' : isAsked ? 'Cancelling…' : `Cancelling. Waiting for ${next}`;
+      state === undefined
+        ? t('booking.cancelled', 'Cancelled')
+        : isAsked
+          ? t('booking.cancelling', 'Cancelling…')
+          : t('booking.cancellingWaiting', 'Cancelling. Waiting for {next}', { next });
     return { tone: 'calm', words, actions: [] };
   }
   if (state === undefined && !hasRoom)
-    return { tone: 'broken', words: 'This space can’t take more bookings', actions: ['withdraw'] };
+    return {
+      tone: 'broken',
+      words: t('booking.noRoom', 'This space can’t take more bookings'),
+      actions: ['withdraw'],
+    };
   if (state === undefined && holders !== undefined) {
-    const words = `Requested. The last places are set aside for offline sign-up by ${holders}`;
+    const words = t(
+      'booking.setAside',
+      'Requested. The last places are set aside for offline sign-up by {holders}',
+      { holders },
+    );
     return { tone: 'waiting', words, actions: ['withdraw'] };
   }
-  const words = isAsked ? 'Requesting…' : `Requested. Waiting for ${next}`;
+  const words = isAsked
+    ? t('booking.requesting', 'Requesting…')
+    : t('booking.requestedWaiting', 'Requested. Waiting for {next}', { next });
   return { tone: 'waiting', words, actions: ['withdraw'] };
 }
 
 /** What stands above a sheet while the space keeps no more things that are booked. */
-export const noRoomWords = `This space has reached its limit of ${resourcesMax.toLocaleString('en')} different things to book. You can still book what has been booked before. For anything new, start another space.`;
+export const noRoomWords = t(
+  'booking.limitReached',
+  'This space has reached its limit of {most} different things to book. You can still book what has been booked before. For anything new, start another space.',
+  { most: numberOf(resourcesMax) },
+);
 
 /** Enough are there, though they may still be finding out who leads. */
 const canDecide = (group: GroupView | undefined): boolean =>
@@ -112,17 +150,19 @@ const canDecide = (group: GroupView | undefined): boolean =>
 export function nextWords(
   group: GroupView | undefined,
   nameOfDevice: (deviceId: DeviceId) => string | undefined,
-  founder = 'the person who started this space',
+  founder = t('booking.next.founder', 'the person who started this space'),
 ): string {
   if (group === undefined || group.state === 'none') return founder;
   const missing = group.voters.filter(({ isReachable }) => !isReachable);
   const needed = group.majority - group.reachable;
-  if (missing.length === 0 || needed <= 0) return 'whoever confirms bookings';
+  if (missing.length === 0 || needed <= 0) return t('booking.next.unknown', 'whoever confirms bookings');
   const owners = [
     ...new Set(missing.map(({ deviceId }) => nameOf((deviceId && nameOfDevice(deviceId)) ?? ''))),
   ];
-  if (needed >= owners.length) return listed(owners);
-  return needed > 1 ? `${String(needed)} of ${listed(owners)}` : listed(owners, 'or');
+  if (needed >= owners.length) return wholeListOf(owners);
+  return needed > 1
+    ? t('booking.next.some', '{needed} of {names}', { needed, names: wholeListOf(owners) })
+    : wholeListOf(owners, 'or');
 }
 
 /**
@@ -146,14 +186,17 @@ export function decidingWords(
   founder?: string,
 ): DecidingWords {
   const name = (deviceId: DeviceId | undefined): string => nameOf((deviceId && nameOfDevice(deviceId)) ?? '');
-  if (group === undefined) return { tone: 'calm', sentence: 'Connecting…', detail: '' };
+  if (group === undefined)
+    return { tone: 'calm', sentence: t('booking.connecting', 'Connecting…'), detail: '' };
   const { state, voters, reachable, majority, protection } = group;
   if (group.isPaused)
     return {
       tone: 'waiting',
-      sentence: 'The others continued without this device, so it confirms no bookings.',
-      detail:
+      sentence: t('booking.paused', 'The others continued without this device, so it confirms no bookings.'),
+      detail: t(
+        'booking.pausedDetail',
         'What you see here may be out of date. Open a new link from them, or choose “Keep a separate space” above.',
+      ),
     };
   const stranded = voters.find(
     ({ isReachable, deviceId }) => !isReachable && deviceId && needsLink(deviceId),
@@ -161,86 +204,124 @@ export function decidingWords(
   if (stranded !== undefined && reachable < majority)
     return {
       tone: 'waiting',
-      sentence: `The unattended computer “${name(stranded.deviceId)}” needs a new link, so new bookings wait.`,
-      detail: 'Get one from Share, and start the copy again with it.',
+      sentence: t(
+        'booking.stranded',
+        'The unattended computer “{name}” needs a new link, so new bookings wait.',
+        { name: name(stranded.deviceId) },
+      ),
+      detail: t('booking.strandedDetail', 'Get one from Share, and start the copy again with it.'),
     };
   if (state === 'none' || state === 'waiting' || voters.length === 0 || protection === undefined)
     return {
       tone: 'waiting',
-      sentence: `New bookings are confirmed when ${nextWords(group, nameOfDevice, founder)} next opens Peerloom.`,
+      sentence: t('booking.notStarted', 'New bookings are confirmed when {next} next opens Peerloom.', {
+        next: nextWords(group, nameOfDevice, founder),
+      }),
       detail: '',
     };
   const missing = voters.filter(({ isReachable }) => !isReachable).map(({ deviceId }) => name(deviceId));
   if (reachable < majority) return waitingWords(missing, majority - reachable);
   const offline =
-    missing.length === 0 ? '' : ` ${listed(missing)} ${missing.length === 1 ? 'is' : 'are'} offline now.`;
+    missing.length === 0
+      ? ''
+      : ` ${t('booking.offlineNow', '{count, plural, one {{names} is offline now.} other {{names} are offline now.}}', { count: missing.length, names: wholeListOf(missing) })}`;
   const names = voters
     .toSorted((a, b) => Number(b.isSelf) - Number(a.isSelf))
-    .map(({ deviceId, isSelf }) => (isSelf ? 'You' : name(deviceId)));
+    .map(({ deviceId, isSelf }) => (isSelf ? t('booking.you', 'You') : name(deviceId)));
   const people = [...new Set(names)];
   // One person can have several votes.
-  const where = people.length < names.length ? `on ${countOf(names.length, 'device')}` : 'together';
-  const together = `${listed(people)} ${people.length === 1 ? 'confirms' : 'confirm'} bookings ${where}.`;
+  const together =
+    people.length < names.length
+      ? t(
+          'booking.onDevices',
+          '{count, plural, one {{names} confirms bookings on {devices} devices.} other {{names} confirm bookings on {devices} devices.}}',
+          { count: people.length, names: wholeListOf(people), devices: names.length },
+        )
+      : t('booking.together', '{names} confirm bookings together.', { names: wholeListOf(people) });
   switch (protection.type) {
     case 'alone': {
       const [only] = voters;
       return only?.isSelf === true
         ? {
             tone: 'calm',
-            sentence: 'You confirm bookings.',
-            detail:
+            sentence: t('booking.youConfirm', 'You confirm bookings.'),
+            detail: t(
+              'booking.youConfirmDetail',
               'It happens by itself while Peerloom is open here. Otherwise, other people’s bookings wait.',
+            ),
           }
         : {
             tone: 'calm',
-            sentence: `${name(only?.deviceId)} confirms bookings.`,
-            detail: `It happens by itself while ${name(only?.deviceId)} is online. Otherwise, new bookings wait.`,
+            sentence: t('booking.otherConfirms', '{name} confirms bookings.', { name: name(only?.deviceId) }),
+            detail: t(
+              'booking.otherConfirmsDetail',
+              'It happens by itself while {name} is online. Otherwise, new bookings wait.',
+              { name: name(only?.deviceId) },
+            ),
           };
     }
     case 'unprotected':
-      return { tone: 'calm', sentence: together, detail: `All of them have to be online.${offline}` };
+      return {
+        tone: 'calm',
+        sentence: together,
+        detail: t('booking.allNeeded', 'All of them have to be online.') + offline,
+      };
     case 'protected': {
-      const spare = protection.spare === 1 ? 'Any one' : `Any ${String(protection.spare)}`;
-      return { tone: 'safe', sentence: together, detail: `${spare} of them can be offline.${offline}` };
+      const spare = t(
+        'booking.spare',
+        '{count, plural, one {Any one of them can be offline.} other {Any {count} of them can be offline.}}',
+        { count: protection.spare },
+      );
+      return { tone: 'safe', sentence: together, detail: spare + offline };
     }
   }
 }
 
 /** `needed`: so many of the missing ones have to come. */
 function waitingWords(missing: readonly string[], needed: number): DecidingWords {
-  const [only] = missing;
-  const isOne = new Set(missing).size === 1;
-  const whose = listed([...new Set(missing)]);
-  const back = isOne
-    ? `${whose} next opens Peerloom`
-    : needed === missing.length
-      ? 'they’re back'
-      : needed === 1
-        ? 'one of them is back'
-        : `${String(needed)} of them are back`;
+  const count = new Set(missing).size;
+  const names = wholeListOf([...new Set(missing)]);
+  const whenBack =
+    needed === missing.length
+      ? t('booking.whenAllBack', 'They’re confirmed when they’re back.')
+      : t(
+          'booking.whenSomeBack',
+          '{needed, plural, one {They’re confirmed when one of them is back.} other {They’re confirmed when {needed} of them are back.}}',
+          { needed },
+        );
   return {
     tone: 'waiting',
-    sentence:
-      only === undefined
-        ? 'New bookings wait.'
-        : `${whose} ${isOne ? 'is' : 'are'} offline, so new bookings wait.`,
-    detail: `They’re confirmed when ${back}.`,
+    sentence: t(
+      'booking.waiting',
+      '{count, plural, =0 {New bookings wait.} one {{names} is offline, so new bookings wait.} other {{names} are offline, so new bookings wait.}}',
+      { count, names },
+    ),
+    detail:
+      count === 1
+        ? t('booking.whenOneBack', 'They’re confirmed when {names} next opens Peerloom.', { names })
+        : whenBack,
   };
 }
 
-export const listed = (names: readonly string[], last = 'and'): string =>
-  names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} ${last} ${names.at(-1) ?? ''}`;
+export const listed = wholeListOf;
 
 /** Why this device cannot take over. `nameOfPeer`: of the one who knows more. */
 export function refusalWords(refusal: RecoveryRefusal, further: string | undefined): string {
   switch (refusal.reason) {
     case 'not-needed':
-      return 'Enough of them are online. Nothing is lost.';
+      return t('booking.refusal.notNeeded', 'Enough of them are online. Nothing is lost.');
     case 'behind':
-      return `${nameOf(further ?? '')}’s device knows about later bookings. Do this on that device.`;
+      return t(
+        'booking.refusal.behind',
+        '{name}’s device knows about later bookings. Do this on that device.',
+        { name: nameOf(further ?? '') },
+      );
     case 'knows-nothing':
-      return 'This device doesn’t know about earlier bookings. Do this on a device that does.';
+      return t(
+        'booking.refusal.knowsNothing',
+        'This device doesn’t know about earlier bookings. Do this on a device that does.',
+      );
     case 'under-way':
-      return 'This device is taking over…';
+      return t('booking.refusal.underWay', 'This device is taking over…');
   }
 }

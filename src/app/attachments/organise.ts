@@ -6,6 +6,7 @@ import type { MenuItem } from '../../ui/ws-menu.ts';
 import { rowsOf } from '../../workspace/model/folders.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { fileListOf, listedFiles, moveFile } from './listed-files.ts';
+import { words } from './words.ts';
 
 export function organiseItems(session: SpaceSession, id: string): MenuItem[] {
   const file = listedFiles(session).find(one => one.id === id);
@@ -13,9 +14,14 @@ export function organiseItems(session: SpaceSession, id: string): MenuItem[] {
   const folders = rowsOf(session.catalogue.document, []);
   const rename = async (): Promise<void> => {
     const form = await askFor(
-      { title: 'Rename file', text: 'Links to it keep working.', no: 'Cancel', yes: 'Rename' },
+      {
+        title: words.organise.renameTitle,
+        text: words.organise.renameHelp,
+        no: words.cancel,
+        yes: words.organise.rename,
+      },
       html`<label
-        >Name of the file<input name="name" required pattern=".*\\S.*" value=${file.name}
+        >${words.organise.name}<input name="name" required pattern=".*\\S.*" value=${file.name}
       /></label>`,
     );
     if (form === undefined) return;
@@ -26,10 +32,10 @@ export function organiseItems(session: SpaceSession, id: string): MenuItem[] {
   };
   const move = async (): Promise<void> => {
     const form = await askFor(
-      { title: 'Move to folder', text: file.name, no: 'Cancel', yes: 'Move' },
+      { title: words.organise.moveTitle, text: file.name, no: words.cancel, yes: words.organise.move },
       html`<label
-        >Folder<select name="folder">
-          <option value="">No folder</option>
+        >${words.organise.folder}<select name="folder">
+          <option value="">${words.organise.noFolder}</option>
           ${folders.map(({ folder, depth }) => html`<option value=${folder?.key ?? ''} ?selected=${folder?.key === file.folder}>${'\u2003'.repeat(depth)}${folder?.title}</option>`)}
         </select></label
       >`,
@@ -37,7 +43,7 @@ export function organiseItems(session: SpaceSession, id: string): MenuItem[] {
     if (form !== undefined) moveFile(session, id, (form.get('folder') as string) || undefined);
   };
   return [
-    { label: 'Rename…', run: () => void rename() },
-    { label: 'Move to folder…', disabled: folders.length === 0, run: () => void move() },
+    { label: words.organise.renameMenu, run: () => void rename() },
+    { label: words.organise.moveMenu, disabled: folders.length === 0, run: () => void move() },
   ];
 }

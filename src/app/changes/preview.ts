@@ -3,6 +3,7 @@ import type { UndoStep } from '../../workspace/changes/plan-undo.ts';
 import type { Subject } from '../../workspace/changes/space-layout.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
 import { words } from './words.ts';
+import { recordedTitle } from '../documents/dates/local-dates.ts';
 
 const excerptLetters = 120;
 
@@ -22,7 +23,7 @@ function sentencesOf({ effect, title = '', text }: UndoStep): string[] {
   const quotes = [removed && words.textRemoved(removed), restored && words.textRestored(restored)].filter(
     Boolean,
   );
-  return effect === 'text' && quotes.length > 0 ? quotes : [words.effects[effect](title || words.untitled)];
+  return effect === 'text' && quotes.length > 0 ? quotes : [words.effects[effect](recordedTitle(title))];
 }
 
 export function previewOf(steps: readonly UndoStep[]): Map<Subject, Set<string>> {

@@ -4,12 +4,12 @@ export const styles = css`
   .thread,
   .draft {
     padding: 12px 16px 10px 14px;
-    border-left: 2px solid transparent;
+    border-inline-start: 2px solid transparent;
     border-bottom: 1px solid var(--line-soft);
   }
   .thread[aria-current='true'],
   .draft {
-    border-left-color: var(--thread);
+    border-inline-start-color: var(--thread);
     background: var(--sheet);
   }
   .top {
@@ -22,11 +22,11 @@ export const styles = css`
     display: block;
     flex: 1;
     min-width: 0;
-    padding-left: 8px;
-    border-left: 2px solid var(--waiting);
+    padding-inline-start: 8px;
+    border-inline-start: 2px solid var(--waiting);
     color: var(--ink-2);
     font: 400 14px/20px var(--read);
-    text-align: left;
+    text-align: start;
     overflow-wrap: anywhere;
   }
   button.quote:hover {
@@ -55,7 +55,7 @@ export const styles = css`
     white-space: nowrap;
   }
   .when {
-    margin-left: 4px;
+    margin-inline-start: 4px;
     font-size: 13px;
     color: var(--ink-3);
   }
@@ -90,7 +90,7 @@ export const styles = css`
     margin: 4px 0 0 34px;
   }
   .draft form {
-    margin-left: 0;
+    margin-inline-start: 0;
   }
   /* As quiet as a line of the page, until one writes in it. */
   .answer,
@@ -113,7 +113,7 @@ export const styles = css`
     border-color: transparent;
     background: none;
     color: var(--ink-3);
-    text-align: left;
+    text-align: start;
   }
   .answer:hover {
     border-color: var(--line);

@@ -241,8 +241,7 @@ export class WsComments extends LitElement {
     return html`<li class="thread ${resolved ? 'resolved' : ''}" aria-current=${isRead ? 'true' : 'false'}>
       <div class="top">
         <button type="button" class="quote" @click=${() => this.#read(isRead ? undefined : id)}>
-          <span class="sr-only">${words.on}</span
-          ><q>${text}</q>${at === undefined ? html` <em>${words.textGone}</em>` : nothing}
+          ${words.on(html`<q>${text}</q>`, label => html`<span class="sr-only">${label}</span>`)}${at === undefined ? html` <em>${words.textGone}</em>` : nothing}
         </button>
         <button
           type="button"
@@ -298,7 +297,6 @@ export class WsComments extends LitElement {
     );
     const resolved = threads.filter(thread => !open.includes(thread));
     const nowMs = Date.now();
-    const [before, after] = words.howTo;
     const [keys = []] = keyNames('Shift+F2');
     const list = (shown: readonly Placed[]): TemplateResult =>
       html`<ol>
@@ -328,7 +326,7 @@ export class WsComments extends LitElement {
       open.length === 0 && this.draft === undefined
         ? html`<p class="empty">
             ${resolved.length === 0 ? words.none : words.allResolved}
-            ${this.#isReader ? nothing : html`${before} ${keys.map(key => html`<kbd>${key}</kbd> `)}${after}`}
+            ${this.#isReader ? nothing : words.howTo(html`${keys.map(key => html`<kbd>${key}</kbd> `)}`)}
           </p>`
         : list(open)
     }

@@ -1,6 +1,7 @@
 /** What is shown if a document was removed while someone was reading it. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DocumentsView } from './documents-controller.ts';
+import { kindWords } from './kind-words.ts';
 
 /** Whether there is something to read and to write on. */
 export function isReadable({ absence }: DocumentsView): boolean {
@@ -14,6 +15,7 @@ export function removedLine(
 ): TemplateResult | typeof nothing {
   if (absence?.type !== 'removed' || !absence.isRead || atHome || atSettings) return nothing;
   return html`<p class="following" role="status">
-    ${absence.deletion} <button type="button" ?hidden=${!restore} @click=${restore}>Restore</button>
+    ${absence.deletion}
+    <button type="button" ?hidden=${!restore} @click=${restore}>${kindWords.restore}</button>
   </p>`;
 }

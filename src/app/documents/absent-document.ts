@@ -3,11 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { DocumentsView } from './documents-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isErased } from './deleted-documents.ts';
-
-const words = {
-  erased: 'This document was deleted',
-  nothingLeft: 'The space holds nothing of it any more.',
-} as const;
+import { words } from './absent-words.ts';
 
 /** `restore`: puts it back into the list. A reader has none. */
 export function absentDocument(
@@ -18,7 +14,7 @@ export function absentDocument(
   const { absence, current, documents } = view;
   const [first] = documents;
   const other =
-    first === undefined ? nothing : html`<a class="button" href=${first.href}>Go to ${first.shown}</a>`;
+    first === undefined ? nothing : html`<a class="button" href=${first.href}>${words.goTo(first.shown)}</a>`;
   if (absence?.type === 'removed' && isErased(session, current))
     return html`<div class="unknown">
       <h2>${words.erased}</h2>
@@ -27,19 +23,18 @@ export function absentDocument(
     </div>`;
   if (absence?.type === 'removed')
     return html`<div class="unknown">
-      <h2>“${current.shown}” was deleted</h2>
-      <p>${absence.deletion} Everything in it is still here, and comes back when it is restored.</p>
+      <h2>${words.deleted(current.shown)}</h2>
+      <p>${absence.deletion} ${words.restorable}</p>
       <p class="ways">
-        <button type="button" class="button primary" ?hidden=${!restore} @click=${restore}>Restore</button>
+        <button type="button" class="button primary" ?hidden=${!restore} @click=${restore}>
+          ${words.restore}
+        </button>
         ${other}
       </p>
     </div>`;
   return html`<div class="unknown" role="status">
-    <h2>This page isn’t here yet</h2>
-    <p>
-      The address belongs to this space, but the page hasn’t reached this device. It opens as soon as someone
-      who has it is online. If nothing comes, ask the person who sent you the address.
-    </p>
+    <h2>${words.notHere}</h2>
+    <p>${words.notHereHelp}</p>
     <p class="ways">${other}</p>
   </div>`;
 }

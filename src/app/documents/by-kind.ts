@@ -3,6 +3,7 @@ import type { IconName } from '../../ui/all-icons.ts';
 import type { Content, Kind } from './kind.ts';
 import type { DocumentKind } from '../../workspace/model/catalogue.ts';
 import * as all from './kinds.ts';
+import { kindWords } from './kind-words.ts';
 
 export const kinds: Readonly<Record<DocumentKind, Kind>> = all;
 /** In the order of menus. */
@@ -19,4 +20,8 @@ export const contentOf = async (kind: DocumentKind | 'unknown'): Promise<Content
 
 /** What a document is called until it has a name of its own. */
 export const untitledOf = (kind: DocumentKind | 'unknown'): string =>
-  kind === 'unknown' ? 'Made by a newer version' : kinds[kind].untitled;
+  kind === 'unknown' ? kindWords.unknown : kinds[kind].untitled;
+
+/** A listed document's title for exports and storage. */
+export const storedTitleOf = (listed: { readonly shown: string; readonly placeholder?: string }): string =>
+  listed.placeholder ?? listed.shown;

@@ -3,7 +3,7 @@ import { readCatalogue, type CatalogueEntry } from '../../workspace/model/catalo
 import { isPurged } from '../../workspace/model/folders.ts';
 import { titleOf, titleUnits } from '../../workspace/model/titles.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { untitledOf } from './by-kind.ts';
+import { untitledOf, kinds } from './by-kind.ts';
 
 /** Of a deleted document. Erasing history leaves its entry, and nothing in it. */
 export function isErased(session: SpaceSession, { documentId, title }: CatalogueEntry): boolean {
@@ -19,6 +19,8 @@ export const restorableDocuments = (session: SpaceSession): CatalogueEntry[] =>
     entry => !isErased(session, entry),
   );
 
-export const shownTitleOf = (session: SpaceSession, { documentId, kind, title }: CatalogueEntry): string =>
-  title ||
-  (kind === 'page' ? titleOf(session.pageOf(documentId).start(titleUnits).split('\n')) : untitledOf(kind));
+export function shownTitleOf(session: SpaceSession, { documentId, kind, title }: CatalogueEntry): string {
+  if (title !== '' || kind !== 'page') return title || untitledOf(kind);
+  const line = titleOf(session.pageOf(documentId).start(titleUnits).split('\n'));
+  return line === kinds.page.storedUntitled ? kinds.page.untitled : line;
+}

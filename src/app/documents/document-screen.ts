@@ -25,6 +25,7 @@ import { trashOf, deleterOf } from '../../workspace/model/edits.ts';
 import type { DocumentElement, Items } from './kind.ts';
 import { ValuesController } from './values-controller.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { recordedTitle } from './dates/local-dates.ts';
 
 const noticeMs = 10_000;
 const deletedShown = 50;
@@ -224,7 +225,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
       <summary>${words.deletedList(count)}</summary>
       <ul>
         ${shown.map(node => {
-          const title = cleanTitle(tree.get(node, 'title')) || words.untitled;
+          const title = recordedTitle(cleanTitle(tree.get(node, 'title')));
           const deleter = deleterOf(tree, node, this.viewer.directory);
           return html`<li>
             <div>

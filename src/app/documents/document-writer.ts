@@ -8,14 +8,7 @@ import { setOfflineSignUp } from '../../bookings/held-tickets.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { whenIdle } from '../../space/tab/when-idle.ts';
-import {
-  addCard,
-  addColumn,
-  defaultColumns,
-  beginBoard,
-  fillCard,
-  readBoard,
-} from '../../workspace/model/board.ts';
+import { addCard, addColumn, beginBoard, fillCard, readBoard } from '../../workspace/model/board.ts';
 import { addComment } from '../../workspace/model/card-comments.ts';
 import { addBookable } from '../../bookings/booking-sheet.ts';
 import type { DocumentKind } from '../../workspace/model/catalogue.ts';
@@ -27,6 +20,7 @@ import type { Content, IncomingCard } from './incoming.ts';
 import { cardOf, wholeNoteOf } from './list-limits.ts';
 import { descriptionLengthMax } from '../../workspace/model/description.ts';
 import type { ListItem } from './list.ts';
+import { firstColumns } from './board/column-words.ts';
 
 /** What a page takes in one go, in UTF-16 units: some milliseconds. */
 const pieceUnits = 64 * 1024;
@@ -108,7 +102,7 @@ export async function addCards(
       if (group !== '' && !known.has(group.toLowerCase()))
         known.set(group.toLowerCase(), addColumn(document, group));
     if (usual === undefined && items.some(({ group }) => group === ''))
-      usual = addColumn(document, defaultColumns[0]);
+      usual = addColumn(document, firstColumns[0]);
   });
   await addAll(
     values,
@@ -133,7 +127,7 @@ export async function writeContent(
     case 'list': {
       // A board that names its own columns needs no others.
       const isGrouped = content.items.every(({ group }) => group !== '');
-      if (!isGrouped) values.transact(document => beginBoard(document, defaultColumns));
+      if (!isGrouped) values.transact(document => beginBoard(document, firstColumns));
       await addCards(values, content.items, undefined, progress);
       return 'board';
     }

@@ -17,7 +17,7 @@ import {
 import { mayManage } from '../session/naming.ts';
 import { isReadable } from './absence.ts';
 import { deletionOf } from './deletion.ts';
-import { kinds, untitledOf } from './by-kind.ts';
+import { kinds, untitledOf, storedTitleOf } from './by-kind.ts';
 import { LiveCatalogue } from '../../workspace/model/live-catalogue.ts';
 import type { Template } from './templates.ts';
 import { frameWords } from '../session/frame-words.ts';
@@ -54,6 +54,8 @@ export interface ListedDocument extends CatalogueEntry {
    * stand in for them.
    */
   readonly shown: string;
+  /** Set if `shown` is a translated placeholder: its stored form. */
+  readonly placeholder?: string;
   readonly href: string;
 }
 
@@ -229,7 +231,8 @@ export class DocumentsController {
   #nameAddress(): void {
     const { current, documents, name, absence, atHome, atSettings } = this.view ?? {};
     if (current === undefined || absence !== undefined || atHome === true || atSettings === true) return;
-    const isBlank = current.shown === kinds.page.untitled && documents?.length === 1 && name === '';
+    const isBlank =
+      storedTitleOf(current) === kinds.page.storedUntitled && documents?.length === 1 && name === '';
     if (this.#currentId !== undefined || isBlank) return;
     const { hash } = location;
     // A link has been followed, and `hashchange` is still to come.
@@ -300,14 +303,22 @@ export class DocumentsController {
     const { documentId, title } = entry;
     const known = this.#listed.get(entry);
     if (known !== undefined && (title !== '' || !this.#written.has(documentId))) return known;
-    const shown = title || this.#lineOf(session, entry);
+    const stored = title || this.#lineOf(session, entry);
+    const isUntitled = title === '' && (entry.kind !== 'page' || stored === kinds.page.storedUntitled);
+    const shown = isUntitled ? untitledOf(entry.kind) : stored;
     if (shown === known?.shown) return known;
-    const listed = { ...entry, shown, href: documentHref(session.spaceId, documentId) };
+    const listed = {
+      ...entry,
+      shown,
+      ...(isUntitled && { placeholder: stored }),
+      href: documentHref(session.spaceId, documentId),
+    };
     this.#listed.set(entry, listed);
     return listed;
   }
   #lineOf(session: SpaceSession, { documentId, kind }: CatalogueEntry): string {
-    if (kind !== 'page') return untitledOf(kind);
+    if (kind === 'unknown') return 'Made by a newer version';
+    if (kind !== 'page') return kinds[kind].storedUntitled;
     return titleOf(session.pageOf(documentId).start(titleUnits).split('\n'));
   }
 

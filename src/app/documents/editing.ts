@@ -19,6 +19,7 @@ import type { Items } from './kind.ts';
 import type { Target } from '../../workspace/model/review.ts';
 import { storedTitle } from './stored-title.ts';
 import type { Value } from '../../crdt/value.ts';
+import { nameOf } from '../../ui/names.ts';
 
 /** Does something and returns its inverse; undefined if it changed nothing. */
 export type Step = () => Step | undefined;
@@ -238,10 +239,10 @@ export class Editing {
     const names = [...new Set(others.map(({ name }) => name))];
     if (names.length === 0 || this.items.agreed === undefined) return undefined;
     const hasLink = this.session.guestLinks?.().some(link => link.documentId === this.documentId) === true;
-    const affected = words.affected(listOf(names), names.length, this.items.agreed.verb);
+    const affected = words.affected(listOf(names.map(nameOf)), names.length, this.items.agreed.verb);
     return {
       ...question,
-      text: `${affected} ${question.text}${others.some(({ deviceId }) => isGuestId(deviceId)) ? words.guests(hasLink) : ''}`,
+      text: `${affected} ${question.text}${others.some(({ deviceId }) => isGuestId(deviceId)) ? ` ${words.guests(hasLink)}` : ''}`,
     };
   }
 

@@ -1,7 +1,12 @@
+import { andMore, inQuotes } from '../../ui/quote-words.ts';
+import { wholeListOf } from '../../ui/format.ts';
 const shortened = (text: string): string => text.slice(0, 200).replace(/^(.{40}).+$/su, '$1…');
 
 /** The first few of some texts, for a sentence: “a”, “b”, “c” and 2 more. */
 export function examples(texts: readonly string[]): string {
-  const shown = texts.slice(0, 3).map(text => `“${shortened(text)}”`);
-  return shown.join(', ') + (texts.length > 3 ? ` and ${String(texts.length - 3)} more` : '');
+  const shown = wholeListOf(
+    texts.slice(0, 3).map(text => inQuotes(shortened(text))),
+    'comma',
+  );
+  return texts.length > 3 ? andMore(shown, texts.length - 3) : shown;
 }

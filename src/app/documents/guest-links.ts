@@ -1,19 +1,15 @@
 /** What other screens need of guest links, without loading their code. */
-import { listOf } from '../../ui/format.ts';
 import { tell } from '../../ui/tell.ts';
-import { quoted } from '../../workspace/model/agreed.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import { load } from '../chunks.ts';
 import { frameWords } from '../session/frame-words.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ListedDocument } from './documents-controller.ts';
+import { guestLinkWords } from './guest-link-words.ts';
+import { inQuotes } from '../../ui/quote-words.ts';
 
-export const guestLinkWords = {
-  open: 'Guest link…',
-  has: 'Has a guest link',
-  only: (title: string): string => `To share only ${quoted(title)}, without the rest of the space:`,
-};
+export { guestLinkWords };
 
 export const canHaveGuests = (session: SpaceSession, { kind }: ListedDocument): boolean =>
   session.guests !== undefined && !session.isReader && ['page', 'poll', 'bookings'].includes(kind);
@@ -39,6 +35,8 @@ export function guestLinksWarning(
   if (linked.size === 0) return '';
   const titles = readCatalogue(session.catalogue.document, session.firstPage)
     .documents.filter(({ documentId }) => linked.has(documentId))
-    .map(({ documentId, title }) => quoted(title || titleOf(session.pageOf(documentId).text().split('\n'))));
-  return `This ends the guest ${titles.length === 1 ? 'link' : 'links'} of ${listOf(titles)}. Answers that were received stay, and you can make a new link afterwards.`;
+    .map(({ documentId, title }) =>
+      inQuotes(title || titleOf(session.pageOf(documentId).text().split('\n'))),
+    );
+  return guestLinkWords.ends(titles);
 }

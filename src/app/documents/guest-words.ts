@@ -1,29 +1,53 @@
 /** What a guest link means for each kind of document that can have one. */
 import { guestLimits } from '../../guests/limits.ts';
 import type { ListedDocument } from './documents-controller.ts';
+import { t } from '../../ui/messages.ts';
 
 const { pollAnswers, slots } = guestLimits;
 
 const byKind = {
   poll: {
-    about:
+    about: t(
+      'guestLink.poll.about',
       'Guests can see and answer this poll, also while nobody is online. They see nothing else of the space.',
-    limits: 'Nothing stops one person from answering under several names.',
-    size: `A poll can have ${String(pollAnswers)} choices`,
-    reminder: 'please answer',
+    ),
+    limits: t('guestLink.poll.limits', 'Nothing stops one person from answering under several names.'),
+    size: t(
+      'guestLink.poll.size',
+      'A poll can have {pollAnswers} choices, and must fit 48 kB when compressed.',
+      { pollAnswers },
+    ),
+    reminder: (title: string) =>
+      t('guestLink.poll.reminder', 'Reminder: please answer “{title}”. No account is needed.', { title }),
   },
   bookings: {
-    about: 'Guests can ask for places on this sheet, and see nothing else of the space.',
-    limits: 'Requests wait in line until whoever confirms bookings opens Peerloom.',
-    size: `A sheet can have ${String(slots)} coming slots`,
-    reminder: 'please sign up for',
+    about: t(
+      'guestLink.bookings.about',
+      'Guests can ask for places on this sheet, and see nothing else of the space.',
+    ),
+    limits: t(
+      'guestLink.bookings.limits',
+      'Requests wait in line until whoever confirms bookings opens Peerloom.',
+    ),
+    size: t(
+      'guestLink.bookings.size',
+      'A sheet can have {slots} coming slots, and must fit 48 kB when compressed.',
+      { slots },
+    ),
+    reminder: (title: string) =>
+      t('guestLink.bookings.reminder', 'Reminder: please sign up for “{title}”. No account is needed.', {
+        title,
+      }),
   },
   page: {
-    about:
+    about: t(
+      'guestLink.page.about',
       'Guests can read this page as it is now, with any names in it, and nothing else of the space. They see later changes only when you publish them.',
-    limits: 'Pictures, files, comments and links that open a space are left out.',
-    size: 'A page can have about 15,000 words',
-    reminder: 'please read',
+    ),
+    limits: t('guestLink.page.limits', 'Pictures, files, comments and links that open a space are left out.'),
+    size: t('guestLink.page.size', 'A page can have about 15,000 words, and must fit 48 kB when compressed.'),
+    reminder: (title: string) =>
+      t('guestLink.page.reminder', 'Reminder: please read “{title}”. No account is needed.', { title }),
   },
 };
 /** Its guests' requests wait for a member's device. */

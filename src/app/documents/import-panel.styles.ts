@@ -21,7 +21,7 @@ export const styles = css`
   }
   section {
     position: fixed;
-    right: 16px;
+    inset-inline-end: 16px;
     bottom: 16px;
     z-index: 2;
     display: flex;

@@ -72,6 +72,25 @@ export interface IncomingCard extends CardValues {
   readonly comments?: readonly { readonly name: string; readonly wallMs: number; readonly text: string }[];
 }
 
+export type SkippedPart =
+  | 'equations'
+  | 'charts'
+  | 'headers'
+  | 'tracked-deletions'
+  | 'hidden-text'
+  | 'encrypted-text'
+  | 'comments'
+  | 'board-description';
+export type NamedPart =
+  | 'damaged-file'
+  | 'hidden-columns'
+  | 'hidden-rows'
+  | 'unreadable-cells'
+  | 'hidden-sheet'
+  | 'chart'
+  | 'damaged-sheet'
+  | 'long-sheet';
+
 /** What is worth knowing of a file that came in. */
 export type Flaw =
   | { readonly type: 'lost-links'; readonly count: number }
@@ -82,7 +101,12 @@ export type Flaw =
   /** Pictures of a web page that only the program that wrote it could show. */
   | { readonly type: 'pictures-missing'; readonly count: number }
   /** A part of the file that has no counterpart here, such as "equations". */
-  | { readonly type: 'skipped'; readonly what: string }
+  | { readonly type: 'skipped'; readonly what: SkippedPart }
+  /** The same for parts that have names, such as sheets. */
+  | { readonly type: 'skipped-named'; readonly what: NamedPart; readonly names: readonly string[] }
+  | { readonly type: 'trello-files' }
+  | { readonly type: 'trello-comments' }
+  /** A sentence that the page has worded. Workers send none. */
   | { readonly type: 'remark'; readonly text: string }
   /** Who voted, or who had booked, is on a page of its own. */
   | { readonly type: 'as-text'; readonly what: 'votes' | 'bookings' };

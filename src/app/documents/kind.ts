@@ -23,8 +23,8 @@ export interface Kind {
   readonly icon: IconName;
   /** What a document is called until someone names it. */
   readonly untitled: string;
-  /** One of the things in it, as they are counted when a file adds some. */
-  readonly item: string;
+  /** The same in exports and in storage, whatever the language. */
+  readonly storedUntitled: string;
   /** A spreadsheet can show it: `asTables` of its content. */
   readonly hasRows: boolean;
   /** It needs the width: in a narrow window People closes for it. */
@@ -33,6 +33,9 @@ export interface Kind {
   /** Undefined: the editor shows it, which is already loaded. */
   readonly screen: (() => Promise<{ readonly screen: Screen }>) | undefined;
 }
+
+/** How people commit to an item. Stored notices contain it. */
+export type Verb = 'booked' | 'voted for';
 
 /** The items of a document that is a tree of titled nodes: cards, answers, slots. */
 export interface Items {
@@ -44,8 +47,7 @@ export interface Items {
   contents(session: SpaceSession, documentId: DocumentId, node: OpId): readonly string[];
   /** Absent if nobody commits to an item. */
   readonly agreed?: {
-    /** "booked", "voted for". */
-    readonly verb: string;
+    readonly verb: Verb;
     /** Who has committed to the item with this key or, without one, to any item. */
     parties(session: SpaceSession, documentId: DocumentId, key: string | undefined): readonly Party[];
   };

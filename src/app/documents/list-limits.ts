@@ -7,10 +7,12 @@ import { examples } from './examples.ts';
 import type { BoardContent, Content, IncomingCard } from './incoming.ts';
 import { noteOf, type ListItem } from './list.ts';
 import { noteLengthMax } from '../../workspace/model/notes.ts';
+import { numberOf } from '../../ui/format.ts';
+import { withLocalDates } from '../../ui/wall-dates.ts';
+import { listWords } from './list-words.ts';
 
-const sentence = (what: string, texts: readonly string[]): string[] =>
-  texts.length === 0 ? [] : [`${what}: ${examples(texts)}.`];
-const cutTo = (max: number): string => `cut to ${max.toLocaleString('en')} characters`;
+const sentence = (cut: keyof typeof listWords.cut, max: number, texts: readonly string[]): string[] =>
+  texts.length === 0 ? [] : [listWords.cut[cut](numberOf(max), examples(texts.map(withLocalDates)))];
 const tooLong = (texts: readonly string[]): string[] =>
   [...new Set(texts)].filter(text => text.length > titleLengthMax);
 
@@ -34,19 +36,23 @@ export function cutsOfBoard(columns: BoardContent['columns']): string[] {
     cards.filter(test).map(({ title }) => title);
   return [
     ...sentence(
-      `Titles ${cutTo(titleLengthMax)}, and kept whole in the note`,
+      'titles',
+      titleLengthMax,
       titles(({ title }) => title.length > titleLengthMax),
     ),
     ...sentence(
-      `Notes ${cutTo(noteLengthMax)}`,
+      'notes',
+      noteLengthMax,
       titles(card => wholeNoteOf(card).length > noteLengthMax),
     ),
     ...sentence(
-      `Comments ${cutTo(cardCommentLengthMax)}`,
+      'comments',
+      cardCommentLengthMax,
       titles(({ comments = [] }) => comments.some(({ text }) => text.length > cardCommentLengthMax)),
     ),
     ...sentence(
-      `Tags and column names ${cutTo(titleLengthMax)}`,
+      'tags',
+      titleLengthMax,
       tooLong([...columns.map(({ title }) => title), ...cards.flatMap(({ tags }) => tags)]),
     ),
   ];
@@ -60,17 +66,18 @@ export function fitItems(
   if (kind === 'board')
     return { items: all, cuts: cutsOfBoard(all.map(item => ({ title: item.group, cards: [cardOf(item)] }))) };
   if (kind === 'poll')
-    return { items: all, cuts: sentence(`Answers ${cutTo(titleLengthMax)}`, tooLong(all.map(titleOf))) };
+    return { items: all, cuts: sentence('answers', titleLengthMax, tooLong(all.map(titleOf))) };
   const items = all.filter(({ places }) => places !== 0);
   const cuts = [
     ...sentence(
-      `Cut to ${String(placesMax)} places`,
+      'places',
+      placesMax,
       items
         .filter(({ places = 1 }) => places > placesMax)
         .map(({ title, places }) => `${title}, ${String(places)}`),
     ),
-    ...sentence('Left out, with 0 places', all.filter(({ places }) => places === 0).map(titleOf)),
-    ...sentence(`Names ${cutTo(titleLengthMax)}`, tooLong(items.map(titleOf))),
+    ...sentence('noPlaces', 0, all.filter(({ places }) => places === 0).map(titleOf)),
+    ...sentence('names', titleLengthMax, tooLong(items.map(titleOf))),
   ];
   return { items, cuts };
 }

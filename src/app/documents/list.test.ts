@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { listOfRows, readText, noteOf, rowsOfFile, type List } from './list.ts';
+import { readText, noteOf, rowsOfFile, type List } from './list.ts';
 import { cutsOfBoard, fitItems, wholeNoteOf } from './list-limits.ts';
+import { listOfRows } from './table-list.ts';
 
 const listOfTable = (text: string) => listOfRows(rowsOfFile(text));
 const titles = ({ items }: List) => items.map(({ title }) => title);

@@ -8,6 +8,8 @@ import { cleanTitle } from '../../base/values.ts';
 import type { Directory } from '../../workspace/model/people.ts';
 import { words } from './editing-words.ts';
 import { subjectOf, type Party } from '../../workspace/model/agreed.ts';
+import { type Verb } from './kind.ts';
+import { nameOf } from '../../ui/names.ts';
 
 export interface Viewer {
   readonly deviceId: DeviceId;
@@ -19,7 +21,7 @@ export function tracesOf(
   document: Document,
   { id: node, title }: { readonly id?: OpId; readonly title: string },
   parties: readonly Party[],
-  verb: string,
+  verb: Verb,
   { deviceId: self, directory }: Viewer,
 ): readonly string[] {
   if (parties.length === 0) return [];
@@ -30,12 +32,16 @@ export function tracesOf(
     if (former === '' || former === title) continue;
     names.set(
       former,
-      (names.get(former) ?? new Set()).add(directory.isSame(deviceId, self) ? words.you : name),
+      (names.get(former) ?? new Set()).add(directory.isSame(deviceId, self) ? words.you : nameOf(name)),
     );
   }
   if (names.size === 0) return [];
   const { value: renamed, write } = document.map('renamed').register(subjectOf(node));
   const [to, by] = Array.isArray(renamed) ? (renamed as readonly Value[]) : [];
   const renamer = to === title ? directory.authorOf(write, by) : '';
-  return [...names].map(([former, those]) => words.trace(listOf([...those]), verb, former, renamer));
+  return [...names].map(([former, those]) =>
+    [words.trace(listOf([...those]), verb, former), renamer && words.renamedBy(renamer)]
+      .filter(Boolean)
+      .join(' '),
+  );
 }

@@ -4,6 +4,7 @@ import { live } from 'lit/directives/live.js';
 import { headerRowMax, type Layout, type Role } from './table-layout.ts';
 import { words } from './table-preview-words.ts';
 import type { Question, TablePreview } from './table-reader.ts';
+import { fullTitle } from './dates/local-dates.ts';
 
 /** Shown below the header. The last rows and the skipped ones are shown too. */
 const firstRows = 5;
@@ -29,9 +30,9 @@ function roleChoice({ table, layout, change }: Props, at: number): TemplateResul
     );
     change({ ...layout, roles: roles.with(at, role) });
   };
-  const name = (table.rows[layout.header]?.[at] ?? '') || `column ${String(at + 1)}`;
+  const name = (table.rows[layout.header]?.[at] ?? '') || words.column(at + 1);
   return html`<th scope="col">
-    <select aria-label=${`Meaning of ${name}`} @change=${(event: Event) => choose(valueOf(event) as Role)}>
+    <select aria-label=${words.meaning(name)} @change=${(event: Event) => choose(valueOf(event) as Role)}>
       ${Object.entries(table.reader.roles).map(
         ([role, text]) =>
           html`<option value=${role} .selected=${live(role === layout.roles[at])}>${text}</option>`,
@@ -48,8 +49,8 @@ function row({ table, layout, change }: Props, at: number): TemplateResult {
   return html`<tr class=${at === header ? 'header' : ''}>
     <td>
       <label class="choice">
-        ${at > header ? html`<input type="checkbox" aria-label=${`Add row ${String(at + 1)}`} .checked=${live(!isSkipped)} @change=${toggle} />` : nothing}
-        <span class="quiet">${at > header ? at + 1 : at === header ? 'Header' : 'Title'}</span>
+        ${at > header ? html`<input type="checkbox" aria-label=${words.addRow(at + 1)} .checked=${live(!isSkipped)} @change=${toggle} />` : nothing}
+        <span class="quiet">${at > header ? at + 1 : at === header ? words.header : words.title}</span>
       </label>
     </td>
     ${roles.map(
@@ -85,7 +86,7 @@ export function tablePreview(props: Props): TemplateResult {
   };
   const notes =
     review && !isUndecided
-      ? [...review.items.slice(0, 1).map(({ title }) => words.first(title)), ...review.remarks]
+      ? [...review.items.slice(0, 1).map(item => words.first(fullTitle(item))), ...review.remarks]
       : [];
   const { header, roles, skipped } = layout;
   const flagged = new Set([...table.guess.skipped.slice(0, skippedMax), ...skipped.slice(0, skippedMax)]);
@@ -93,23 +94,23 @@ export function tablePreview(props: Props): TemplateResult {
     at => at <= header + firstRows || at >= rows.length - 2 || flagged.has(at),
   );
   const headers = [
-    'None',
+    words.noHeader,
     ...rows
       .slice(0, headerRowMax)
       .map((cells, at) => `${String(at + 1)}: ${cells.filter(Boolean).join(', ').slice(0, 40)}`),
   ];
   return html`<p class="said" role="status">${words.question(table.name)}</p>
     <label class="choice">
-      Header row
+      ${words.headerRow}
       <select @change=${(event: Event) => change(reader.guess(rows, Number(valueOf(event))))}>
         ${headers.map((text, n) => html`<option value=${n - 1} .selected=${live(n - 1 === header)}>${text}</option>`)}
       </select>
     </label>
-    <div class="results" tabindex="0" role="group" aria-label="Preview">
+    <div class="results" tabindex="0" role="group" aria-label=${words.preview}>
       <table>
         <thead>
           <tr>
-            <th scope="col">Row</th>
+            <th scope="col">${words.row}</th>
             ${roles.map((_, at) => roleChoice(props, at))}
           </tr>
         </thead>

@@ -1,8 +1,11 @@
 /** How a table's rows become the items of a document: cards here, and slots or answers in `slot-table`. */
 import { cardValues, mapCardValues } from '../../workspace/model/card-values.ts';
-import { listOfRows, type List } from './list.ts';
+import type { List } from './list.ts';
 import { guessLayout, isEvident, type Layout, type Role, type Rows } from './table-layout.ts';
 import type { ParsedRows } from './table-rows.ts';
+import { listWords } from './list-words.ts';
+import { fieldWords } from './field-words.ts';
+import { listOfRows } from './table-list.ts';
 
 /** Something that the cells leave open. */
 export interface Question {
@@ -38,15 +41,15 @@ export interface TablePreview {
 
 export const cardReader: TableReader = {
   roles: {
-    title: 'Title',
-    note: 'Note',
-    field: 'Detail',
-    group: 'Board column',
-    tags: 'Tags',
-    people: 'People',
-    ...mapCardValues('key', ({ label }) => label),
-    places: 'Places',
-    skip: 'Leave out',
+    title: listWords.roles.title,
+    note: listWords.roles.note,
+    field: listWords.roles.field,
+    group: listWords.roles.group,
+    tags: listWords.roles.tags,
+    people: listWords.roles.people,
+    ...mapCardValues('key', ({ label }) => fieldWords.label(label)),
+    places: listWords.roles.places,
+    skip: listWords.roles.skip,
   },
   singleRoles: ['title', 'group', 'places', ...cardValues.map(({ key }) => key)],
   spareRole: 'field',

@@ -6,6 +6,7 @@ import type { DocumentKind } from '../../workspace/model/catalogue.ts';
 import type { ListItem } from './list.ts';
 import type {} from '../status/remark-controller.ts';
 import { tell } from '../../ui/tell.ts';
+import { words } from './editing-words.ts';
 
 const load = () => import('./pasted-list.ts');
 type Lists = Awaited<ReturnType<typeof load>>;
@@ -26,7 +27,7 @@ export const takesLists =
       .then(async lists => {
         const pasted = lists.readText(text);
         if (('rows' in pasted ? pasted.rows.length - 1 : pasted.items.length) > lists.rowsMax) {
-          tell(field, 'remark-made', 'A list can have at most 10,000 rows. Paste it in parts.');
+          tell(field, 'remark-made', words.listTooLong);
           return;
         }
         const list = 'rows' in pasted ? await lists.listOfCells(field, kind, pasted) : pasted;
@@ -38,6 +39,6 @@ export const takesLists =
       })
       .catch((error: unknown) => {
         console.error(error);
-        tell(field, 'remark-made', 'The list didn’t come in. Paste it again.');
+        tell(field, 'remark-made', words.listFailed);
       });
   };

@@ -5,6 +5,8 @@ import { addCard, beginBoard, readBoard } from '../../workspace/model/board.ts';
 import type { DocumentKind } from '../../workspace/model/catalogue.ts';
 import { beginPoll, setSeveral, addAnswer } from '../../workspace/model/poll.ts';
 import { spanText, viewerZone } from '../../base/time-span.ts';
+import { words } from './template-words.ts';
+import { dateOf } from '../../ui/format.ts';
 
 export interface Template {
   readonly id: string;
@@ -22,8 +24,6 @@ function page(text: (now: Date) => string): Template['begin'] {
   };
 }
 
-const longDay = (day: Date): string => new Intl.DateTimeFormat(undefined, { dateStyle: 'long' }).format(day);
-
 /** The next Saturdays and Sundays, not including today. */
 export function nextWeekendDays(now: Date, count: number): Date[] {
   const days: Date[] = [];
@@ -37,73 +37,42 @@ export function nextWeekendDays(now: Date, count: number): Date[] {
 export const templates: readonly Template[] = [
   {
     id: 'meeting',
-    label: 'Meeting notes',
-    about: 'Who came, what you decided, who does what',
+    label: words.meeting.label,
+    about: words.meeting.about,
     kind: 'page',
-    begin: page(
-      now => `# Meeting, ${longDay(now)}
-
-**Attendees:** 
-
-## Topics
-
-1. 
-
-## Notes
-
-
-
-## To do
-
-- [ ] 
-`,
-    ),
+    begin: page(now => words.meeting.text(dateOf(now))),
   },
   {
     id: 'packing',
-    label: 'Packing list',
-    about: 'A checklist everyone can tick off',
+    label: words.packing.label,
+    about: words.packing.about,
     kind: 'page',
-    begin: page(
-      () => `# Packing list
-
-## Clothes
-
-- [ ] Warm layer
-- [ ] Rain jacket
-- [ ] Spare socks
-
-## Food
-
-- [ ] Bread
-- [ ] Something sweet
-- [ ] Water
-
-## Don’t forget
-
-- [ ] Keys
-- [ ] Charger
-`,
-    ),
+    begin: page(() => words.packing.text),
   },
   {
     id: 'sprint',
-    label: 'Sprint board',
-    about: 'Five columns, from idea to done',
+    label: words.sprint.label,
+    about: words.sprint.about,
     kind: 'board',
     begin: (session, documentId) => {
       session.valuesOf(documentId).transact(document => {
-        beginBoard(document, ['Ideas', 'Next', 'Doing', 'Review', 'Done']);
+        beginBoard(document, [
+          words.sprint.ideas,
+          words.sprint.next,
+          words.sprint.doing,
+          words.sprint.review,
+          words.sprint.done,
+        ]);
         const [ideas] = readBoard(document).columns;
-        if (ideas !== undefined) addCard(document, ideas.id, 'What’s the goal of this sprint?');
+        if (ideas !== undefined) addCard(document, ideas.id, words.sprint.firstCard);
       });
-      return 'Sprint';
+      return words.sprint.title;
     },
   },
   {
     id: 'dates',
-    label: 'Date poll',
-    about: 'The next six weekend days to choose from',
+    label: words.dates.label,
+    about: words.dates.about,
     kind: 'poll',
     begin: (session, documentId, now) => {
       session.valuesOf(documentId).transact(document => {
@@ -119,7 +88,7 @@ export const templates: readonly Template[] = [
         }
         setSeveral(document, true);
       });
-      return 'When can you meet?';
+      return words.dates.title;
     },
   },
 ];

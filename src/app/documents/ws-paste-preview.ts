@@ -6,6 +6,7 @@ import type { Layout } from './table-layout.ts';
 import type { TablePreview } from './table-reader.ts';
 import { tablePreview } from './table-preview.ts';
 import { styles } from './import-panel.styles.ts';
+import { words } from './table-preview-words.ts';
 
 @customElement('ws-paste-preview')
 class WsPastePreview extends LitElement {
@@ -38,7 +39,7 @@ export function previewCells(
 ): Promise<Layout | undefined> {
   document.querySelector<WsPastePreview>('ws-paste-preview')?.answered();
   const element = Object.assign(new WsPastePreview(), {
-    table: { name: 'Pasted cells', ...table },
+    table: { name: words.pasted, ...table },
     layout: table.guess,
   });
   document.body.append(element);

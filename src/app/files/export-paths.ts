@@ -4,6 +4,7 @@ import { rowsOf } from '../../workspace/model/folders.ts';
 import type { Named } from '../documents/manifest.ts';
 import { freeName } from '../documents/markdown-files.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { storedTitleOf } from '../documents/by-kind.ts';
 
 export interface ExportPaths {
   /** Parents before their children. */
@@ -33,8 +34,8 @@ export function pathsOf(session: SpaceSession, listed: readonly ListedDocument[]
       places.set(folder.key, { prefix: `${path}/`, taken: new Map() });
     } else if (document.kind !== 'unknown')
       documents.set(document.documentId, {
-        path: prefix + freeName(document.shown, end, taken),
-        title: document.shown,
+        path: prefix + freeName(storedTitleOf(document), end, taken),
+        title: storedTitleOf(document),
       });
   }
   return { folders, documents };

@@ -5,7 +5,7 @@
 import { zipSync, type Zippable } from 'fflate';
 import type { DocumentId } from '../../base/ids.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
-import { contentOf } from '../documents/by-kind.ts';
+import { contentOf, storedTitleOf } from '../documents/by-kind.ts';
 import type { Content } from '../documents/kind.ts';
 import type { Table } from '../../workspace/export/tables.ts';
 import { manifestName, manifestOf } from '../documents/manifest.ts';
@@ -105,23 +105,24 @@ export async function exportDocument(
   format: Format,
 ): Promise<ExportedFile | undefined> {
   const shelf = new ImageShelf(session);
-  const { kind, documentId, shown: title } = document;
+  const { kind, documentId } = document;
+  const title = storedTitleOf(document);
   const content = await contentOf(kind);
   if (content === undefined) return undefined;
   if (format === 'xlsx' || format === 'csv') return asRows(session, document, content, format);
   const markdown = content.asMarkdown(session, documentId, title);
   const pictures = picturesOf(markdown, shelf);
-  const name = fileNameOf(document.shown, ends[format]);
+  const name = fileNameOf(storedTitleOf(document), ends[format]);
   if (format === 'markdown' && pictures.size > 0) {
     const files: Zippable = { [name]: bytesOf(besidePictures(markdown, pictures)) };
     addPictures(files, pictures);
-    return { name: fileNameOf(document.shown, 'zip'), blob: zipped(files) };
+    return { name: fileNameOf(storedTitleOf(document), 'zip'), blob: zipped(files) };
   }
   const text =
     format === 'markdown'
       ? markdown
       : format === 'html'
-        ? htmlFile(document.shown, markdown, shelf)
+        ? htmlFile(storedTitleOf(document), markdown, shelf)
         : json({
             peerloom: 'document',
             version: jsonVersion,
@@ -136,7 +137,7 @@ export async function exportDocument(
 
 async function asRows(
   session: SpaceSession,
-  { documentId, shown }: ListedDocument,
+  { documentId, ...listed }: ListedDocument,
   content: Content,
   format: 'xlsx' | 'csv',
 ): Promise<ExportedFile | undefined> {
@@ -145,7 +146,7 @@ async function asRows(
   if (tables === undefined || details === undefined) return undefined;
   const { csvOf, workbookOf } = await import('./spreadsheets.ts');
   const blob = format === 'xlsx' ? await workbookOf(tables) : new Blob([csvOf(details)], { type: types.csv });
-  return { name: fileNameOf(shown, format), blob };
+  return { name: fileNameOf(storedTitleOf(listed), format), blob };
 }
 
 /** Every document of rows: a workbook of all their sheets, or a zip file with a CSV file of each. */
@@ -159,12 +160,12 @@ async function spaceAsRows(
   const sheets: Table[] = [];
   const files: Zippable = {};
   const paths = pathsOf(session, documents, 'csv');
-  for (const { kind, documentId, shown } of documents) {
+  for (const { kind, documentId, ...listed } of documents) {
     const tables = (await contentOf(kind))?.asTables?.(session, documentId) ?? [];
     // Most of a long title does not fit into the name of a sheet.
     for (const table of tables) {
       const own = tables.length === 1 ? '' : `, ${table.name}`;
-      sheets.push({ ...table, name: shown.slice(0, 31 - own.length) + own });
+      sheets.push({ ...table, name: storedTitleOf(listed).slice(0, 31 - own.length) + own });
     }
     const details = tables.at(-1);
     const path = paths.documents.get(documentId)?.path;
@@ -197,7 +198,8 @@ export async function exportSpace(
       return file && encodeURI(relativePath(from, file));
     };
   for (const document of documents) {
-    const { kind, documentId, shown: title } = document;
+    const { kind, documentId } = document;
+    const title = storedTitleOf(document);
     const content = await contentOf(kind);
     const file = fileOf.get(documentId);
     if (content === undefined || file === undefined) continue;

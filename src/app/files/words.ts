@@ -1,30 +1,56 @@
 /** What is said when people export. */
-import { countOf } from '../../ui/quantities.ts';
 import { listOf } from '../../ui/format.ts';
+import { t } from '../../ui/messages.ts';
 
 export const words = {
-  title: 'Export',
-  close: 'Close',
-  what: 'What',
-  document: 'This document',
-  noDocument: 'None is open',
-  space: 'The whole space',
-  documents: (count: number): string => countOf(count, 'document'),
-  as: 'Format',
+  title: t('export.title', 'Export'),
+  close: t('export.close', 'Close'),
+  what: t('export.what', 'What'),
+  document: t('export.document', 'This document'),
+  noDocument: t('export.noDocument', 'None is open'),
+  space: t('export.space', 'The whole space'),
+  documents: (count: number): string =>
+    t('export.documents', '{count, plural, one {{count} document} other {{count} documents}}', { count }),
+  as: t('export.as', 'Format'),
   formats: {
-    markdown: ['Markdown', 'Plain text with formatting. Images come as separate files.'],
-    html: ['HTML', 'A page for any browser, images included.'],
-    json: ['JSON', 'Plain data, for other programs.'],
-    xlsx: ['Excel', 'Cards, votes and bookings as a spreadsheet.'],
-    csv: ['CSV', 'The same for other programs. A ’ keeps text that looks like a formula from being one.'],
+    markdown: [
+      t('export.formats.markdown.label', 'Markdown'),
+      t('export.formats.markdown.detail', 'Plain text with formatting. Images come as separate files.'),
+    ],
+    html: [
+      t('export.formats.html.label', 'HTML'),
+      t('export.formats.html.detail', 'A page for any browser, images included.'),
+    ],
+    json: [
+      t('export.formats.json.label', 'JSON'),
+      t('export.formats.json.detail', 'Plain data, for other programs.'),
+    ],
+    xlsx: [
+      t('export.formats.xlsx.label', 'Excel'),
+      t('export.formats.xlsx.detail', 'Cards, votes and bookings as a spreadsheet.'),
+    ],
+    csv: [
+      t('export.formats.csv.label', 'CSV'),
+      t(
+        'export.formats.csv.detail',
+        'The same for other programs. A ’ keeps text that looks like a formula from being one.',
+      ),
+    ],
   },
-  about:
+  about: t(
+    'export.about',
     'You get the current version with its attached files, without its history. To restore a space later, make a backup in Settings.',
-  noRows: 'For boards, polls and bookings.',
-  saving: 'Saving…',
-  adding: (done: number, all: number): string => `Adding file ${String(done + 1)} of ${String(all)}…`,
-  missing: (names: readonly string[]): string =>
-    `Saved without ${listOf(names)}: no device that is online has ${names.length === 1 ? 'it' : 'them'}, or there is no room (a zip file holds 4 GB). Download ${names.length === 1 ? 'it' : 'them'} from Files.`,
-  failed: 'That didn’t work. Try again.',
-  save: 'Save',
+  ),
+  noRows: t('export.noRows', 'For boards, polls and bookings.'),
+  saving: t('export.saving', 'Saving…'),
+  adding: (done: number, all: number) =>
+    t('export.adding', 'Adding file {number} of {all}…', { number: done + 1, all }),
+  missing: (names: readonly string[]) =>
+    t(
+      'export.missing',
+      '{count, plural, one {Saved without {names}: no device that is online has it, or there is no room (a zip file holds 4 GB). Download it from Files.} other {Saved without {names}: no device that is online has them, or there is no room (a zip file holds 4 GB). Download them from Files.}}',
+      { count: names.length, names: listOf(names) },
+    ),
+  failed: t('export.failed', 'That didn’t work. Try again.'),
+  save: t('export.save', 'Save'),
 } as const;

@@ -12,6 +12,7 @@ import { ordersField } from '../editor/preview/tables.ts';
 import { theme } from '../editor/theme.ts';
 import type { ImageShelf } from '../images/image-shelf.ts';
 import type { PastPiece } from './stretches.ts';
+import { words } from './words.ts';
 
 /** Of a longer text only the beginning is shown: it was there, and is gone. */
 const removedMax = 200;
@@ -75,7 +76,11 @@ export function pastView(
         EditorState.changeFilter.of(() => false),
         EditorView.editable.of(false),
         EditorView.lineWrapping,
-        EditorView.contentAttributes.of({ 'aria-label': 'Text', tabindex: '0', lang: navigator.language }),
+        EditorView.contentAttributes.of({
+          'aria-label': words.text,
+          tabindex: '0',
+          lang: navigator.language,
+        }),
         markdown,
         shelf === undefined ? [] : shownPictures(shelf),
         preview,

@@ -26,7 +26,7 @@ export const styles = css`
     display: inline-block;
     width: 8px;
     height: 8px;
-    margin-right: 7px;
+    margin-inline-end: 7px;
     border-radius: 50%;
     background: var(--c);
   }

@@ -33,8 +33,8 @@ export const styles = css`
     align-items: center;
     width: 100%;
     padding: 7px 16px 7px 14px;
-    border-left: 2px solid transparent;
-    text-align: left;
+    border-inline-start: 2px solid transparent;
+    text-align: start;
     line-height: 18px;
   }
   .stretch:hover {
@@ -97,7 +97,7 @@ export const styles = css`
   .version {
     display: flex;
     align-items: center;
-    padding-right: 12px;
+    padding-inline-end: 12px;
   }
   .go {
     display: flex;
@@ -108,8 +108,8 @@ export const styles = css`
     min-width: 0;
     min-height: 32px;
     padding: 4px 8px 4px 14px;
-    border-left: 2px solid transparent;
-    text-align: left;
+    border-inline-start: 2px solid transparent;
+    text-align: start;
   }
   .go:hover {
     background: var(--line-soft);

@@ -18,7 +18,6 @@ import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { panelStyles } from '../../ui/panel.styles.ts';
 import { onDevices } from '../../ui/pill-words.ts';
-import { countOf } from '../../ui/quantities.ts';
 import { whenOf } from '../../ui/format.ts';
 import { words } from './words.ts';
 import { styles } from './ws-history.styles.ts';
@@ -166,8 +165,8 @@ export class WsHistory extends LitElement {
                 void this.#endNaming();
               }}
             >
-              ${draftField(this.#draftId, { label: 'Name of this version', placeholder: 'Before the meeting' })}
-              <button type="submit" class="button primary">Name</button>
+              ${draftField(this.#draftId, { label: words.versionName, placeholder: words.versionExample })}
+              <button type="submit" class="button primary">${words.saveName}</button>
             </form>`
           : html`<button
               type="button"
@@ -175,13 +174,13 @@ export class WsHistory extends LitElement {
               ?hidden=${this.isReader}
               @click=${() => void this.#startNaming()}
             >
-              Name this version
+              ${words.nameVersion}
             </button>`
       }
       ${
         named.length === 0
           ? nothing
-          : html`<ol aria-label="Named moments">
+          : html`<ol aria-label=${words.named}>
               ${repeat(
                 named,
                 ({ id }) => id,
@@ -200,8 +199,8 @@ export class WsHistory extends LitElement {
                       type="button"
                       class="away"
                       ?hidden=${this.isReader}
-                      title="Take the name away"
-                      aria-label=${`Take the name ${version.name} away`}
+                      title=${words.unnameShort}
+                      aria-label=${words.unname(version.name)}
                       @click=${() => this.values?.transact(document => forgetVersion(document, version.id))}
                     >
                       ${icons.close}
@@ -240,8 +239,8 @@ export class WsHistory extends LitElement {
         ></ws-avatar>
         <span class="name">${name}</span>
         <span class="counts">
-          ${added > 0 ? html`<span class="added" title=${`${countOf(added, 'character')} written`}><span class="sr-only">${countOf(added, 'character')} written, </span><span aria-hidden="true">+${added}</span></span>` : nothing}
-          ${removed > 0 ? html`<span class="removed" title=${`${countOf(removed, 'character')} deleted`}><span class="sr-only">${countOf(removed, 'character')} deleted, </span><span aria-hidden="true">−${removed}</span></span>` : nothing}
+          ${added > 0 ? html`<span class="added" title=${words.written(added)}><span class="sr-only">${words.written(added)}, </span><span aria-hidden="true">+${added}</span></span>` : nothing}
+          ${removed > 0 ? html`<span class="removed" title=${words.deleted(removed)}><span class="sr-only">${words.deleted(removed)}, </span><span aria-hidden="true">−${removed}</span></span>` : nothing}
         </span>
         <span class="when">${whenOf(last.wallMs, nowMs)}</span>
       </button>
@@ -250,13 +249,18 @@ export class WsHistory extends LitElement {
 
   override render(): TemplateResult {
     const { moments } = this;
-    if (this.history === undefined) return html`<p class="empty">Only pages show their history so far.</p>`;
-    const note =
-      this.failure === '' ? 'Reading the history…' : `The history cannot be shown: ${this.failure}.`;
+    if (this.history === undefined) return html`<p class="empty">${words.onlyPages}</p>`;
+    const note = this.failure === '' ? words.reading : words.failed;
+    const details =
+      this.failure === ''
+        ? nothing
+        : html`<details class="empty">
+            <summary>${words.details}</summary>
+            ${this.failure}
+          </details>`;
     if (moments.length === 0)
-      return html`<p class="empty">
-        ${this.history.isRead ? 'Nothing has been written on this page yet.' : note}
-      </p>`;
+      return html`<p class="empty">${this.history.isRead ? words.empty : note}</p>
+        ${details}`;
     const nowMs = Date.now();
     const past = this.#count;
     const at = moments[past - 1];
@@ -266,7 +270,7 @@ export class WsHistory extends LitElement {
     const newest = stretches.slice(-this.shown).reverse();
     return html`<div class="scrub">
         <label for="moment"
-          >${past === moments.length ? 'Now' : `${who}, ${whenOf(at?.wallMs ?? nowMs, nowMs)}`}</label
+          >${past === moments.length ? words.now : `${who}, ${whenOf(at?.wallMs ?? nowMs, nowMs)}`}</label
         >
         <span class="place">${copies === undefined ? nothing : onDevices(copies)}</span>
         <input
@@ -275,19 +279,24 @@ export class WsHistory extends LitElement {
           min="1"
           max=${moments.length}
           .value=${live(String(past))}
-          aria-valuetext=${`${who}, ${whenOf(at?.wallMs ?? nowMs, nowMs)}, change ${String(past)} of ${String(moments.length)}`}
+          aria-valuetext=${words.position(who, whenOf(at?.wallMs ?? nowMs, nowMs), past, moments.length)}
           @input=${(event: Event) => this.#ask(Number((event.currentTarget as HTMLInputElement).value))}
         />
       </div>
       ${this.#named(nowMs)}
-      <ol aria-label="What was written">
+      <ol aria-label=${words.stretches}>
         ${repeat(
           newest,
           ({ from }) => from,
           stretch => this.#stretch(stretch, nowMs),
         )}
       </ol>
-      ${this.isReading || this.failure !== '' ? html`<p class="empty" role="status">${note}</p>` : nothing}
+      ${
+        this.isReading || this.failure !== ''
+          ? html`<p class="empty" role="status">${note}</p>
+              ${details}`
+          : nothing
+      }
       ${
         stretches.length > newest.length || this.#start > 0
           ? html`<button
@@ -295,7 +304,7 @@ export class WsHistory extends LitElement {
               class="button more"
               @click=${() => void this.#showEarlier(stretches.length > newest.length)}
             >
-              Show earlier
+              ${words.earlier}
             </button>`
           : nothing
       }`;

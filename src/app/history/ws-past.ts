@@ -13,7 +13,6 @@ import { pastView } from './past-view.ts';
 import { piecesOf, stretchesOf, type PastPiece } from './stretches.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
-import { nameOf } from '../../ui/names.ts';
 import type { Past } from './named-versions.ts';
 import { whenOf } from '../../ui/format.ts';
 import { words } from './words.ts';
@@ -90,29 +89,25 @@ export class WsPast extends LitElement {
     const { history } = this;
     const last = history && this.#stretch(history)?.last;
     if (history === undefined || last === undefined) return nothing;
-    const who = last.self ? 'you' : nameOf(last.profile.name);
-    return html`<section aria-label="The page as it was">
+    const bold = (text: unknown[]) => html`<b>${text}</b>`;
+    return html`<section aria-label=${words.past}>
       <header>
         <p>
           ${
             typeof this.past === 'object'
-              ? html`Version “<b>${this.past.name}</b>”`
-              : html`Version from
-                  <b>${whenOf(last.wallMs, Date.now())}</b
-                  >${last.origin ? ` · ${words.authorOf(last)}` : `, by ${who}`}`
+              ? words.namedVersion(this.past.name, bold)
+              : words.version(last, whenOf(last.wallMs, Date.now()), bold)
           }
-          ${this.refused ? html`<span role="alert">This disk is still writing; try again in a moment.</span>` : nothing}
+          ${this.refused ? html`<span role="alert">${words.stillWriting}</span>` : nothing}
         </p>
-        <button type="button" class="button" @click=${() => tell(this, 'past-left')}>
-          Close this version
-        </button>
+        <button type="button" class="button" @click=${() => tell(this, 'past-left')}>${words.close}</button>
         <button
           type="button"
           class="button primary"
           ?hidden=${this.session?.isReader}
           @click=${() => this.#restore(history)}
         >
-          Restore this version
+          ${words.restore}
         </button>
       </header>
       <div class="text ${hueClass(last.profile.colour)}"></div>

@@ -2,6 +2,7 @@
 import { assertNever } from '../../base/assert.ts';
 import type { ImageShelf } from './image-shelf.ts';
 import { shrink, type Shrunk } from './shrink.ts';
+import { words } from './words.ts';
 
 export interface PictureTaker {
   readonly shelf: ImageShelf;
@@ -28,18 +29,15 @@ export async function shelved(
 
 /** What the person who added it should know. */
 function problemOf(name: string, type: string, shrunk: Shrunk): string | undefined {
-  const it = name || 'The picture';
-  if (shrunk.ok)
-    return shrunk.isStilled ? `${it} is too large to keep moving here, so it stands still.` : undefined;
+  const it = name || words.unnamed;
+  if (shrunk.ok) return shrunk.isStilled ? words.stilled(it) : undefined;
   switch (shrunk.reason) {
     case 'unreadable':
-      return /^image\/hei[cf]/.test(type) || /\.hei[cf]$/i.test(name)
-        ? `${it} is a HEIC photo, which this browser can’t read. Save it as JPEG and try again.`
-        : `This browser can’t read ${it} as a picture. Save it as PNG or JPEG and try again.`;
+      return /^image\/hei[cf]/.test(type) || /\.hei[cf]$/i.test(name) ? words.heic(it) : words.unreadable(it);
     case 'blocked':
-      return `This browser keeps pages from reading pictures. Allow it for this page, and add ${it} again.`;
+      return words.blocked(it);
     case 'too-large':
-      return `${it} is too large, and can’t be made small enough.`;
+      return words.tooLarge(it);
     default:
       return assertNever(shrunk.reason);
   }
@@ -47,18 +45,18 @@ function problemOf(name: string, type: string, shrunk: Shrunk): string | undefin
 
 /** Words that a screen reader says for it: the name of the file, if it is a real name. */
 export function wordsOf(name: string): string {
-  const words = name
+  const stem = name
     .replace(/\.[a-z0-9]{1,5}$/i, '')
     .replace(/[^\p{L}\p{M}\p{N}\p{Join_Control} ._-]+/gu, ' ')
     .trim();
-  return /^(image|img[_-]?\d*|unnamed|screenshot)?$/i.test(words) ? 'Picture' : words.slice(0, 80);
+  return /^(image|img[_-]?\d*|unnamed|screenshot)?$/i.test(stem) ? words.description : stem.slice(0, 80);
 }
 
 /** A picture in Markdown, one line for each of its parts. */
-export const linesOf = (words: string, addresses: readonly string[]): string =>
+export const linesOf = (description: string, addresses: readonly string[]): string =>
   addresses
     .map((address, n, { length }) => {
-      const count = length === 1 ? '' : `, ${String(n + 1)} of ${String(length)}`;
-      return `![${words}${count}](${address})`;
+      const label = length === 1 ? description : words.part(description, n + 1, length);
+      return `![${label}](${address})`;
     })
     .join('\n');

@@ -13,7 +13,6 @@ import {
 } from '../../workspace/model/catalogue.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { examples } from '../documents/examples.ts';
 import { addFolder, foldersTree, moveInto, rowsOf } from '../../workspace/model/folders.ts';
 import { fitContent } from '../documents/list-limits.ts';
 import { addListTo } from '../documents/add-list.ts';
@@ -47,6 +46,7 @@ import type { FromWorker, ToWorker } from './messages.ts';
 import { pageTitle } from './page-title.ts';
 import { tablePage } from '../documents/table-page.ts';
 import { pageLengthMax } from '../documents/markdown-files.ts';
+import { listWords } from '../documents/list-words.ts';
 
 /** An open document that takes lists. */
 export interface OpenList {
@@ -300,9 +300,7 @@ export class Delivery {
       const list = reader.read(content, layout);
       const isNamedByText = content.isUnnamed && list.title !== '' && list.title.length <= titleLengthMax;
       const above =
-        list.title === '' || (isNamedByText && into === undefined)
-          ? []
-          : [`Left out above the header: ${examples([list.title])}.`];
+        list.title === '' || (isNamedByText && into === undefined) ? [] : [listWords.aboveHeader(list.title)];
       return this.#writeValues(
         {
           ...incoming,

@@ -166,13 +166,10 @@ function tableOf(header: Header, table: ParsedRows): Read {
   };
 }
 
-function listOf(header: Header, { title, items, remarks }: List): Read {
+function listOf(header: Header, { title, items }: List): Read {
   if (items.length > rowsMax) throw new Refusal('too-many-rows');
   return {
-    ...withFlaws(
-      header,
-      remarks.map(text => ({ type: 'remark', text })),
-    ),
+    ...header,
     title: header.title || title || titleOfFile(header.path),
     content: { kind: 'list', items },
   };

@@ -24,11 +24,12 @@ import { kindOfFile } from './file-kinds.ts';
 import { extensionOf } from '../documents/file-names.ts';
 import { filesIn } from './folders.ts';
 import type { Brought, LeftOut, Reason } from '../documents/incoming.ts';
-import { flawSentence, kindWords, outcomeSentence, reasons, words } from './words.ts';
+import { flawSentence, outcomeSentence, reasons, words } from './words.ts';
 import type { Layout } from '../documents/table-layout.ts';
 import type { TablePreview } from '../documents/table-reader.ts';
 import { tablePreview } from '../documents/table-preview.ts';
 import { styles } from '../documents/import-panel.styles.ts';
+import { importedFrom } from '../documents/import-words.ts';
 
 /** The list of documents has the rest. */
 const linesMax = 200;
@@ -225,7 +226,7 @@ export class WsIntake extends LitElement {
   #line(session: SpaceSession, one: ImportedDocument): TemplateResult {
     return html`<li>
       <a href=${documentHref(session.spaceId, one.documentId)}>${one.title || one.path}</a>
-      <small>${kindWords(one)}${words.from(one.path)}</small>
+      <small>${importedFrom[one.kind](one.path)}</small>
       ${one.flaws.map(flaw => html`<small>${flawSentence(flaw)}</small>`)}
     </li>`;
   }

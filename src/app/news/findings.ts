@@ -18,7 +18,7 @@ import { decodePerson, type Directory } from '../../workspace/model/people.ts';
 import { directoryOf } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { readResult } from '../../workspace/model/date-poll.ts';
-import { registerFields, cardFields, describe } from '../../workspace/model/fields.ts';
+import { registerFields, cardFields } from '../../workspace/model/fields.ts';
 import { readReview } from '../../workspace/model/review.ts';
 import { shownTitle } from '../documents/dates/local-dates.ts';
 import type { TreeOp } from '../../crdt/tree/messages.ts';
@@ -26,6 +26,7 @@ import { treeKind } from '../../crdt/document/kinds.ts';
 import { pollTree } from '../../workspace/model/poll.ts';
 import { readGuests } from '../../guests/members/records.ts';
 import { followMoves } from '../documents/board/moves.ts';
+import { describeShown } from '../documents/shown-fields.ts';
 
 export interface NewsEntry {
   /** The same whenever the same thing is found. */
@@ -169,7 +170,7 @@ export class Finder {
     if (card?.isMine !== true) return [];
     const text = [
       card.title,
-      ...describe<Card>(cardFields, { ...card, note: '', tags: [], people: [], comments: [] }),
+      ...describeShown<Card>(cardFields, { ...card, note: '', tags: [], people: [], comments: [] }),
     ].join(' · ');
     return [{ ...found, key, id: keyOf(op.id), type: 'changed', text }];
   }

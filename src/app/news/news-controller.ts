@@ -38,7 +38,7 @@ export const badgeStyles = css`
     flex: none;
     min-width: 8px;
     min-height: 8px;
-    margin-left: auto;
+    margin-inline-start: auto;
     border-radius: 8px;
     background: var(--thread);
     color: var(--on-thread);

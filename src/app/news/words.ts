@@ -1,40 +1,51 @@
 /** What the list of news says. */
 import type { NewsEntry } from './findings.ts';
+import { t } from '../../ui/messages.ts';
+import { nameOf } from '../../ui/names.ts';
 
 export const words = {
-  title: 'What’s new',
-  close: 'Close',
-  comingUp: 'Coming up',
-  nothingComing: 'No bookings, due cards or unanswered polls.',
-  introduce: 'Say who you are…',
-  nothing: 'Nothing new.',
-  changed: 'Changed since you looked',
-  allSeen: 'Mark all as seen',
-  notify: 'Notify me of mentions and booking answers while a tab is open',
-  push: 'Notify me of mentions and waiting requests, also with the tab closed (experimental)',
+  title: t('news.title', 'What’s new'),
+  close: t('news.close', 'Close'),
+  comingUp: t('news.comingUp', 'Coming up'),
+  nothingComing: t('news.nothingComing', 'No bookings, due cards or unanswered polls.'),
+  introduce: t('news.introduce', 'Say who you are…'),
+  nothing: t('news.nothing', 'Nothing new.'),
+  changed: t('news.changed', 'Changed since you looked'),
+  allSeen: t('news.allSeen', 'Mark all as seen'),
+  notify: t('news.notify', 'Notify me of mentions and booking answers while a tab is open'),
+  push: t('news.push', 'Notify me of mentions and waiting requests, also with the tab closed (experimental)'),
   guest: {
-    asked: (name: string): string => `${name} asked for a place`,
-    booked: (name: string): string => `${name} booked`,
-    noPlace: (name: string): string => `${name} got no place`,
-    cancelled: (name: string): string => `${name} cancelled`,
-    changed: (name: string): string => `${name} changed a booking`,
+    asked: (name: string): string =>
+      t('news.guest.asked', '{name} asked for a place', { name: nameOf(name) }),
+    booked: (name: string): string => t('news.guest.booked', '{name} booked', { name: nameOf(name) }),
+    noPlace: (name: string): string => t('news.guest.noPlace', '{name} got no place', { name: nameOf(name) }),
+    cancelled: (name: string): string =>
+      t('news.guest.cancelled', '{name} cancelled', { name: nameOf(name) }),
+    changed: (name: string): string =>
+      t('news.guest.changed', '{name} changed a booking', { name: nameOf(name) }),
   },
-  withdrew: (name: string): string => `${name} (withdrawn)`,
-  blocked: 'This browser blocks notifications from Peerloom. Allow them in its settings for this site.',
+  withdrew: (name: string): string => t('news.withdrew', '{name} (withdrawn)', { name }),
+  blocked: t(
+    'news.blocked',
+    'This browser blocks notifications from Peerloom. Allow them in its settings for this site.',
+  ),
   sentence: (type: NewsEntry['type'], name: string): string =>
     ({
-      assigned: `${name} assigned you a card`,
-      mention: `${name} mentioned you`,
-      reply: `${name} replied`,
-      comment: `${name} commented`,
-      poll: `${name} started a poll`,
-      date: `${name} asks about a new date`,
-      guests: 'Guests answered',
-      closed: `${name} closed a poll`,
-      changed: `${name} changed your card`,
+      assigned: t('news.sentence.assigned', '{name} assigned you a card', { name }),
+      mention: t('news.sentence.mention', '{name} mentioned you', { name }),
+      reply: t('news.sentence.reply', '{name} replied', { name }),
+      comment: t('news.sentence.comment', '{name} commented', { name }),
+      poll: t('news.sentence.poll', '{name} started a poll', { name }),
+      date: t('news.sentence.date', '{name} asks about a new date', { name }),
+      guests: t('news.sentence.guests', 'Guests answered'),
+      closed: t('news.sentence.closed', '{name} closed a poll', { name }),
+      changed: t('news.sentence.changed', '{name} changed your card', { name }),
       notice: name,
-      confirmed: 'Your booking is confirmed',
-      'moved-up': 'You moved up from the waiting list, and your booking is confirmed',
-      refused: 'You didn’t get this booking',
+      confirmed: t('news.sentence.confirmed', 'Your booking is confirmed'),
+      'moved-up': t(
+        'news.sentence.movedUp',
+        'You moved up from the waiting list, and your booking is confirmed',
+      ),
+      refused: t('news.sentence.refused', 'You didn’t get this booking'),
     })[type],
 } as const;

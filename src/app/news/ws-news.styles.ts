@@ -41,7 +41,7 @@ export const styles = css`
     min-height: 44px;
     padding: 6px 8px;
     border-radius: var(--radius);
-    text-align: left;
+    text-align: start;
     overflow-wrap: anywhere;
   }
   li button > * {

@@ -26,6 +26,8 @@ import { documentHref } from '../session/route.ts';
 import { isWithdrawn, readGuests } from '../../guests/members/records.ts';
 import { examples } from '../documents/examples.ts';
 import { askName, needsName } from '../people/name-question.ts';
+import { shownNotice } from '../documents/notices.ts';
+import { withLocalDates } from '../../ui/wall-dates.ts';
 
 export { newsOf };
 
@@ -65,7 +67,11 @@ export class WsNews extends LitElement {
       for (const entry of fresh.filter(({ type }) => urgent.includes(type)))
         notify(
           this.#sentence(entry),
-          { body: entry.text, tag: entry.id, data: documentHref(this.session.spaceId, entry.documentId) },
+          {
+            body: this.#textOf(entry),
+            tag: entry.id,
+            data: documentHref(this.session.spaceId, entry.documentId),
+          },
           () => this.#goTo(located(this.session, entry)),
         );
     });
@@ -94,6 +100,8 @@ export class WsNews extends LitElement {
   }
 
   #textOf({ type, text, documentId, wallMs, request }: NewsEntry): string {
+    if (type === 'notice') return shownNotice(text);
+    if (type === 'confirmed' || type === 'moved-up' || type === 'refused') return withLocalDates(text);
     if (type !== 'guests' || request) return text;
     const guests = readGuests(this.session.valuesOf(documentId).document);
     return examples(

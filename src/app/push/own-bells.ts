@@ -8,24 +8,21 @@ import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { bellsMap, type BellReason } from '../../workspace/model/bells.ts';
-import { readNotes, writeNotes } from '../news/push/notes.ts';
+import { readNotes, writeNotes, isInOtherLanguage } from '../news/push/notes.ts';
 import { wantsPush } from '../news/push/refusal.ts';
 import { makeBell, subscribe, unsubscribe } from '../news/push/subscription.ts';
 import { OpenSpaces, spacesTaskLock, type OpenSpace } from '../safety/open-spaces.ts';
 import { appRoot } from '../session/app-root.ts';
 import { documentHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { pageLanguage, wantedLanguage } from '../../ui/language.ts';
+import { words } from '../news/push/words.ts';
 
 const dayMs = 24 * 3_600_000;
 /** Each renewal adds 3 kB to a space's history. */
 const renewAfterMs = 7 * dayMs;
 /** The time in a note while its bells are being written. */
 const unfinishedMs = 0;
-
-const titles: Readonly<Record<BellReason, string>> = {
-  mention: 'You were mentioned in',
-  request: 'A booking request is waiting in',
-};
 
 const catalogueOf = ({ documents, spaceId }: SpaceRuntime) =>
   documents.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
@@ -106,13 +103,19 @@ export class OwnBells {
 
   async #writeAll(subscription: PushSubscription, keys: PushKeys, shown: OpenSpace): Promise<void> {
     const { endpoint } = subscription;
+    const { language } = pageLanguage();
+    // A tab from before the change, or without its catalogue, must not change the language back.
+    const isChosen = language === wantedLanguage();
     const done = new AbortController();
     const spaces = new OpenSpaces(this.#session, this.#runtime, done.signal);
     try {
       for (const { spaceId, name, isOpen } of await this.#session.shelf.spaces()) {
         const note = readNotes().get(spaceId);
         const isOutdated =
-          isOpen && takesBells(shown) && (note?.isWritten !== true || Date.now() - note.atMs > renewAfterMs);
+          (isChosen && isInOtherLanguage(note, language)) ||
+          (isOpen &&
+            takesBells(shown) &&
+            (note?.isWritten !== true || Date.now() - note.atMs > renewAfterMs));
         if (note?.endpoint === endpoint && note.atMs !== unfinishedMs && !isOutdated) continue;
         const space = await spaces.open(spaceId);
         const isWritten = takesBells(space);
@@ -122,7 +125,13 @@ export class OwnBells {
         const audience = wasWritten ? note.audience : audienceOf(space.runtime);
         const keepNote = (atMs: number): void =>
           writeNotes(
-            readNotes().set(spaceId, { endpoint, audience, isWritten: isWritten || wasWritten, atMs }),
+            readNotes().set(spaceId, {
+              endpoint,
+              audience,
+              language,
+              isWritten: isWritten || wasWritten,
+              atMs,
+            }),
           );
         keepNote(unfinishedMs);
         if (isWritten) await writeBells(space, name, subscription, keys);
@@ -142,8 +151,8 @@ async function writeBells(
 ): Promise<void> {
   const { replica, spaceId } = runtime;
   const navigate = appRoot + documentHref(spaceId, firstPageIdOf(nobleCrypto, spaceId));
-  for (const [reason, title] of Object.entries(titles)) {
-    const notification = { title: `${title} ${name.slice(0, 60) || 'Peerloom'}`, navigate };
+  for (const [reason, title] of Object.entries(words.titles satisfies Record<BellReason, unknown>)) {
+    const notification = { title: title(name.slice(0, 60) || 'Peerloom'), navigate };
     const bell = await makeBell(subscription, keys, notification);
     catalogueOf(runtime).transact(
       catalogue => void catalogue.map(bellsMap).map(replica.deviceId).set(reason, bell),

@@ -35,7 +35,7 @@ export const styles = css`
   .snippet {
     display: -webkit-box;
     overflow: hidden;
-    padding-left: 23px;
+    padding-inline-start: 23px;
     font-size: 13px;
     line-height: 18px;
     color: var(--ink-3);

@@ -7,21 +7,38 @@ import { cardFields, columnsOf, describe } from '../model/fields.ts';
 
 const { Note, Comments, Tags: _tags, People: _people, ...stateFields } = cardFields;
 
-/** With the notes as people see them. */
-export const boardAsPaper = (name: string, board: Board): string =>
-  boardAsMarkdown(name, board, text => shownText(text, { hasMarkers: true, labels: 'all' }).text);
+/** Paper is in the app's language. Exports use `stored`. */
+interface Wording {
+  readonly untitled: string;
+  readonly untitledColumn: string;
+  /** A card's people and state. */
+  readonly factsOf: (card: Card) => string[];
+}
+const stored: Wording = {
+  untitled: 'Untitled',
+  untitledColumn: 'Untitled column',
+  factsOf: card => [
+    ...card.people.map(({ name }) => name),
+    ...describe(stateFields, card).map(text => text.toLowerCase().replace(/: yes$|:/, '')),
+  ],
+};
 
-export function boardAsMarkdown(name: string, { columns }: Board, shown = (text: string) => text): string {
+/** With the notes as people see them. */
+export const boardAsPaper = (name: string, board: Board, wording = stored): string =>
+  boardAsMarkdown(name, board, text => shownText(text, { hasMarkers: true, labels: 'all' }).text, wording);
+
+export function boardAsMarkdown(
+  name: string,
+  { columns }: Board,
+  shown = (text: string) => text,
+  wording = stored,
+): string {
   const lines = [`# ${literal(name)}`];
   for (const { title, cards } of columns) {
-    lines.push('', `## ${literal(title) || 'Untitled column'}`, '');
+    lines.push('', `## ${literal(title) || wording.untitledColumn}`, '');
     for (const card of cards) {
-      const people = card.people.map(person => literal(person.name));
-      const state = describe(stateFields, card).map(text =>
-        literal(text.toLowerCase().replace(/: yes$|:/, '')),
-      );
-      const about = [...card.tags.map(literal), ...people, ...state].join(', ');
-      lines.push(`- ${literal(card.title) || 'Untitled'}${about === '' ? '' : ` (${about})`}`);
+      const about = [...card.tags, ...wording.factsOf(card)].map(literal).join(', ');
+      lines.push(`- ${literal(card.title) || wording.untitled}${about === '' ? '' : ` (${about})`}`);
       const text = [shown(Note(card)), Comments(card)].filter(Boolean).join('\n\n');
       if (text.trim() === '') continue;
       lines.push('');

@@ -8,21 +8,38 @@ import type { Answer } from '../model/poll.ts';
 const hasReplies = ({ by, answers }: PollResult): boolean =>
   by === 'votes' && answers.some(({ when }) => when !== undefined);
 
+/** Paper is in the app's language. Exports use `stored`. */
+interface Wording {
+  readonly titleOf: (answer: Answer) => string;
+  readonly label: (english: string) => string;
+  readonly cell: (label: string, text: string) => string;
+  readonly closedBy: (name: string) => string;
+  readonly chosen: (title: string) => string;
+}
+const stored: Wording = {
+  titleOf: ({ title }) => title,
+  label: english => english,
+  cell: (_label, text) => text,
+  closedBy: name => `Closed by ${name}.`,
+  chosen: title => `Chosen: ${title}`,
+};
+
 function withHead(
   name: string,
   { description, closedBy, winner }: PollResult,
   lines: readonly string[],
+  wording = stored,
 ): string {
-  const about = [description, closedBy && `Closed by ${closedBy}.`, winner && `Chosen: ${winner.title}`];
+  const about = [description, closedBy && wording.closedBy(closedBy), winner && wording.chosen(winner.title)];
   return `${[`# ${literal(name)}`, '', ...about.flatMap(text => (text ? [...literalLines(text), ''] : [])), ...lines].join('\n')}\n`;
 }
 
-function resultOf(poll: PollResult, titleOf = ({ title }: Answer): string => title): Table {
+function resultOf(poll: PollResult, { titleOf, label, cell } = stored): Table {
   const facts = poll.answers.map(answer => ({ answer, ...answerFacts(poll, answer) }));
   if (poll.by === 'tally')
     return {
       name: 'Result',
-      head: ['Answer', 'Votes'],
+      head: ['Answer', 'Votes'].map(label),
       rows: facts.map(({ answer, count }) => [titleOf(answer), count]),
     };
   const { head, cells } = columnsOf(
@@ -32,14 +49,18 @@ function resultOf(poll: PollResult, titleOf = ({ title }: Answer): string => tit
   );
   return {
     name: 'Result',
-    head: ['Answer', hasReplies(poll) ? 'Can come' : 'Votes', ...head],
-    rows: facts.map(one => [titleOf(one.answer), one.yes.length + one.maybe.length, ...cells(one)]),
+    head: ['Answer', hasReplies(poll) ? 'Can come' : 'Votes', ...head].map(label),
+    rows: facts.map(one => [
+      titleOf(one.answer),
+      one.yes.length + one.maybe.length,
+      ...cells(one).map((text, at) => cell(head[at] ?? '', text)),
+    ]),
   };
 }
 
 /** A row for each answer, and a column for each sort of reply: that fits a page however many reply. */
-export const pollAsGrid = (name: string, poll: PollResult, titleOf?: (answer: Answer) => string): string =>
-  withHead(name, poll, markdownTable(resultOf(poll, titleOf)));
+export const pollAsGrid = (name: string, poll: PollResult, wording = stored): string =>
+  withHead(name, poll, markdownTable(resultOf(poll, wording)), wording);
 
 export function pollAsMarkdown(name: string, poll: PollResult): string {
   if (hasReplies(poll)) return pollAsGrid(name, poll);

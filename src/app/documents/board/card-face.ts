@@ -3,10 +3,10 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { viewerZone, wallTime } from '../../../base/time-span.ts';
 import { type Board, type Card, boardTree } from '../../../workspace/model/board.ts';
 import { words } from './words.ts';
-import { dayText } from '../dates/local-dates.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { cleanTitle } from '../../../base/values.ts';
 import { shownText } from '../../../workspace/text/shown-text.ts';
+import { dayWithoutYear, dayText } from '../../../ui/wall-dates.ts';
 
 /** A note as plain text, for a card's face and for readers. */
 export const withoutMarks = (note: string): string =>
@@ -14,7 +14,8 @@ export const withoutMarks = (note: string): string =>
 
 const zone = viewerZone();
 
-const doneColumn = /^\P{L}*(?:done|finished|completed?|erledigt|fertig|terminé|fait|hecho)\P{L}*$/iu;
+/** In every language at once, so that all devices agree. */
+export const doneColumn = /^\P{L}*(?:done|finished|completed?|erledigt|fertig|terminé|fait|hecho)\P{L}*$/iu;
 
 interface Fact {
   readonly said: string;
@@ -27,11 +28,13 @@ export function dueOf(document: Document, { id, due, isDone = false }: Card): Fa
   const tree = document.tree(boardTree);
   const column = tree.spotOf(id)?.parent;
   const today = wallTime(Date.now(), zone).date;
-  const day = dayText(due).replace(new RegExp(`(?<!de) ${today.slice(0, 4)}$`), '');
+  const day = due.startsWith(today.slice(0, 4)) ? dayWithoutYear(due) : dayText(due);
   if (isDone || (typeof column === 'object' && doneColumn.test(cleanTitle(tree.get(column, 'title')))))
     return { said: words.met(day), tone: 'met' };
   if (due < today) return { said: words.due(day, true), tone: 'pressing overdue' };
-  return { said: words.due(due === today ? 'today' : day, false), tone: due === today ? 'pressing' : '' };
+  return due === today
+    ? { said: words.dueToday, tone: 'pressing' }
+    : { said: words.due(day, false), tone: '' };
 }
 
 /** Its due date, and how many comments it has. */

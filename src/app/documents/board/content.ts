@@ -10,7 +10,6 @@ import {
   beginBoard,
   fillCard,
   readBoard,
-  defaultColumns,
   type Board,
   type Card,
   withComments,
@@ -23,6 +22,10 @@ import { cardFields, searchable } from '../../../workspace/model/fields.ts';
 import { cardValueEntries } from '../../../workspace/model/card-values.ts';
 import { dueOf } from './card-face.ts';
 import type { Upcoming } from '../kind.ts';
+import { firstColumns } from './column-words.ts';
+import { shownFields } from '../shown-fields.ts';
+import { words } from './words.ts';
+import { nameOf } from '../../../ui/names.ts';
 
 export { items } from './items.ts';
 
@@ -32,7 +35,7 @@ function boardOf(session: SpaceSession, documentId: DocumentId): Board {
 }
 
 export function begin(values: ValuesSession): void {
-  values.transact(document => beginBoard(document, defaultColumns));
+  values.transact(document => beginBoard(document, firstColumns));
 }
 
 /** A column at a time: all of it might be more than fits into one edit. */
@@ -51,8 +54,17 @@ export function asMarkdown(session: SpaceSession, documentId: DocumentId, title:
   return boardAsMarkdown(title, boardOf(session, documentId));
 }
 
+const factsOf = (card: Card): string[] => [
+  ...card.people.map(({ name }) => nameOf(name)),
+  ...cardValueEntries(card).map(([key, value]) => words.paper[key](String(value))),
+];
+
 export const asPaper = (session: SpaceSession, documentId: DocumentId, title: string): string =>
-  boardAsPaper(title, boardOf(session, documentId));
+  boardAsPaper(title, boardOf(session, documentId), {
+    untitled: words.untitled,
+    untitledColumn: words.untitledColumn,
+    factsOf,
+  });
 
 export const asTables = (session: SpaceSession, documentId: DocumentId): readonly Table[] =>
   boardTables(boardOf(session, documentId));
@@ -84,9 +96,10 @@ export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
     ...cards.map(card => ({
       key: card.key,
       from: 0,
-      text: [card.title, ...searchable<Card>(cardFields, { ...card, note: shownText(card.note).text })].join(
-        ' · ',
-      ),
+      text: [
+        card.title,
+        ...searchable<Card>(shownFields(cardFields), { ...card, note: shownText(card.note).text }),
+      ].join(' · '),
     })),
   ]);
 }

@@ -11,6 +11,7 @@ import { readComments } from '../../../workspace/model/card-comments.ts';
 import { boardTree, cardReader, type BoardContext, type Card } from '../../../workspace/model/board.ts';
 import { words } from './words.ts';
 import { cardFields, searchable } from '../../../workspace/model/fields.ts';
+import { shownFields } from '../shown-fields.ts';
 
 export const contextOf = (
   session: SpaceSession,
@@ -34,7 +35,7 @@ export const items: Items = {
     const draft = draftOf(cardDraftId(documentId, node));
     const movedTo = document.tree(boardTree).get(node, 'movedTo');
     const detailsOf = (card: Card): string[] => [
-      ...searchable<Card>(cardFields, {
+      ...searchable<Card>(shownFields(cardFields), {
         ...card,
         comments: readComments(document, card.id, context.directory),
       }),

@@ -1,13 +1,11 @@
 import type { Kind } from '../kind.ts';
+import { kindWords } from '../kind-words.ts';
 
 export const board = {
   place: 2,
-  name: 'Board',
-  command: 'New board',
-  also: 'create kanban',
+  ...kindWords.board,
   icon: 'board',
-  untitled: 'Untitled board',
-  item: 'card',
+  storedUntitled: 'Untitled board',
   hasRows: true,
   isWide: true,
   content: () => import('./content.ts'),

@@ -32,7 +32,7 @@ export const styles = css`
   .archive button {
     flex: 1;
     min-height: 28px;
-    text-align: left;
+    text-align: start;
   }
   :host {
     display: flex;
@@ -88,7 +88,7 @@ export const styles = css`
   }
   .another .add:is(:focus, :not(:placeholder-shown)) {
     width: 160px;
-    text-align: left;
+    text-align: start;
     cursor: text;
   }
   .head {

@@ -236,7 +236,7 @@ export class WsBoard extends DocumentScreen {
       card.title || words.untitled,
       ...card.tags,
       ...facts.map(({ said }) => said),
-      ...card.people.map(person => person.name),
+      ...card.people.map(person => nameOf(person.name)),
     ].join(', ');
     return html`<li class="${dropHere ? 'drop' : ''} ${mover ? 'moved' : ''}">
       <div
@@ -262,11 +262,7 @@ export class WsBoard extends DocumentScreen {
         <p class="title" dir="auto">
           ${
             mover
-              ? html`<span
-                  class="mover"
-                  dir="auto"
-                  title=${words.movedBy(nameOf(mover.name))}
-                  aria-hidden="true"
+              ? html`<span class="mover" dir="auto" title=${words.movedBy(mover.name)} aria-hidden="true"
                   >${nameOf(mover.name)}</span
                 >`
               : nothing

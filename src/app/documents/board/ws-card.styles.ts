@@ -150,7 +150,7 @@ export const styles = css`
   }
   .by button {
     min-height: 24px;
-    margin-left: auto;
+    margin-inline-start: auto;
   }
   .foot {
     display: flex;

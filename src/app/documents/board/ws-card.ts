@@ -38,6 +38,7 @@ import { styles } from './ws-card.styles.ts';
 import { showModal } from '../../../ui/back.ts';
 import '../../people/ws-avatar.ts';
 import { withoutMarks } from './card-face.ts';
+import { nameOf } from '../../../ui/names.ts';
 
 const words = all.opened;
 const tagsLengthMax = 2000;
@@ -275,7 +276,7 @@ export class WsCard extends LitElement {
           this.asksName ||= isMe && checked && isDrawnName(name);
         }}
       />
-      <ws-avatar name=${name} colour=${colour}></ws-avatar>${isMe ? words.me : name}
+      <ws-avatar name=${name} colour=${colour}></ws-avatar>${isMe ? words.me : nameOf(name)}
     </label>`;
   }
 }

@@ -13,7 +13,7 @@ export const agendaStyles = css`
     line-height: 20px;
   }
   .hours {
-    margin-right: 4px;
+    margin-inline-end: 4px;
     font-variant-numeric: tabular-nums;
   }
   .title small {
@@ -85,7 +85,7 @@ export const agendaStyles = css`
     background: var(--sheet);
     font-size: 13px;
     line-height: 17px;
-    text-align: left;
+    text-align: start;
     overflow-wrap: anywhere;
   }
   .cell :is(b, span) {

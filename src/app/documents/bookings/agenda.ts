@@ -6,12 +6,13 @@ import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Bookable } from '../../../bookings/booking-sheet.ts';
 import { bundled } from '../../../ui/bundles.ts';
-import { viewerZone, wallTime, type ShownSpan, type TimeSpan } from '../../../base/time-span.ts';
+import { viewerZone, wallTime, type TimeSpan } from '../../../base/time-span.ts';
 import { reportUnloaded } from '../dates/dates.ts';
 import type { weekOf } from '../dates/series.ts';
 import { words } from './words.ts';
 import { isPast } from '../../../workspace/model/sheet.ts';
-import { localSpan, dayText } from '../dates/local-dates.ts';
+import { showSpan, type ShownSpan } from '../dates/local-dates.ts';
+import { dayText } from '../../../ui/wall-dates.ts';
 
 const zone = viewerZone();
 
@@ -19,7 +20,7 @@ const zone = viewerZone();
 const shownSpans = new Map<string, ShownSpan>();
 function shownOf(when: TimeSpan): ShownSpan {
   const key = [when.startMs, when.endMs, when.zone, when.isAllDay].join();
-  const shown = shownSpans.get(key) ?? localSpan(when, zone);
+  const shown = shownSpans.get(key) ?? showSpan(when, zone);
   shownSpans.set(key, shown);
   return shown;
 }
@@ -194,7 +195,7 @@ export class Agenda {
         aria-pressed=${bookable === chosen ? 'true' : 'false'}
         @click=${() => void choose()}
       >
-        <b>${bookable.when && shownOf(bookable.when).hours.split('–')[0]}</b> ${bookable.when?.label}
+        <b>${bookable.when && shownOf(bookable.when).brief}</b> ${bookable.when?.label}
         <span>${said}</span>
       </button>`;
     };

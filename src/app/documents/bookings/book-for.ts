@@ -13,7 +13,7 @@ import type { Editing } from '../editing.ts';
 import { checkName, entryOf, nameIn, targetOf, theirNameField } from '../for-someone.ts';
 import type { Line, Wishes } from './line.ts';
 import { replyField, replyIn } from './sign-up.ts';
-import { words } from './words.ts';
+import { words } from './organiser-words.ts';
 
 async function bookForSomeone(
   host: HTMLElement,

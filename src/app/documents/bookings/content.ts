@@ -11,7 +11,7 @@ import { type Table, markdownTable } from '../../../workspace/export/tables.ts';
 import { addBookable, confirmedOf, shownState, type Bookable } from '../../../bookings/booking-sheet.ts';
 import { slotEdits } from '../../../bookings/dated-slots.ts';
 import { spanAsJson } from '../dates/json.ts';
-import { askedWords, requestsOf, seatOf } from './requests.ts';
+import { askedWords, requestsOf, seatOf, exportedWording } from './requests.ts';
 import { sheetOf, factsOn, waitersOn } from './items.ts';
 import {
   bookingsAsMarkdown,
@@ -20,10 +20,12 @@ import {
   sheetTables,
 } from '../../../workspace/export/sheet-export.ts';
 import { slotFields, searchable, columnsOf } from '../../../workspace/model/fields.ts';
-import { localSpan, shownTitle } from '../dates/local-dates.ts';
+import { showSpan, shownTitle, fullTitle } from '../dates/local-dates.ts';
 import type { PagesBy, Upcoming } from '../kind.ts';
 import { isOpen, isPast } from '../../../workspace/model/sheet.ts';
 import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
+import { fieldWords } from '../field-words.ts';
+import { shownFields } from '../shown-fields.ts';
 
 export { items } from './items.ts';
 
@@ -50,7 +52,7 @@ export function asMarkdown(session: SpaceSession, documentId: DocumentId, title:
   const sheet = sheetOf(session, documentId);
   if (session.isReader) {
     const lines = requestsOf(sheet, session.group).map(
-      one => `- ${literal(one.bookable.title) || words.untitled}: ${literal(askedWords(one))}`,
+      one => `- ${literal(one.bookable.title) || 'Untitled'}: ${literal(askedWords(one, exportedWording))}`,
     );
     return `${[`# ${literal(title)}`, '', ...lines].join('\n')}\n`;
   }
@@ -75,7 +77,13 @@ export function asTables(session: SpaceSession, documentId: DocumentId): readonl
     session.group,
     session.isReader ? undefined : factsOn(session, documentId, sheet),
   );
-  return [free, ...(session.isReader ? [{ ...words.reader.table, rows: requests }] : []), bookings];
+  return [
+    free,
+    ...(session.isReader
+      ? [{ name: 'Requests', head: ['What', 'Place', 'Name', 'Requested'], rows: requests }]
+      : []),
+    bookings,
+  ];
 }
 
 export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
@@ -117,7 +125,7 @@ export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
   return sheet.bookables.map(slot => ({
     key: slot.key,
     from: 0,
-    text: [slot.title, ...searchable(slotFields, factsOf(slot))].join(' · '),
+    text: [fullTitle(slot), ...searchable(shownFields(slotFields), factsOf(slot))].join(' · '),
   }));
 }
 
@@ -140,7 +148,9 @@ export function asPaper(
   if (pages.size === 0) pages.set('', []);
   // Each level-1 heading starts a page (print.css).
   const pageOf = ([heading, slots]: [string, Bookable[]]): string => {
-    const { head, cells } = columnsOf(slotFields, slots.map(factsOf), ['Booked by']);
+    const { head, cells } = columnsOf(shownFields(slotFields), slots.map(factsOf), [
+      fieldWords.label('Booked by'),
+    ]);
     const rows = slots.map(slot => [onPage(slot, pagesBy).row, ...cells(factsOf(slot))]);
     return [
       `# ${literal(heading || title)}`,
@@ -166,7 +176,7 @@ function onPage(slot: Bookable, pagesBy: PagesBy | undefined): { heading: string
     return { heading: pagesBy === 'name' ? slot.title : '', row: shownTitle(slot) };
   if (pagesBy === 'name')
     return { heading: when.label, row: shownTitle({ ...slot, when: { ...when, label: '' } }) };
-  const { day, hours } = localSpan(when, viewerZone());
+  const { day, hours } = showSpan(when, viewerZone());
   return { heading: day, row: [hours, when.label].filter(Boolean).join(', ') };
 }
 
@@ -175,12 +185,12 @@ export function upcoming(session: SpaceSession, documentId: DocumentId): Upcomin
   const [{ bookables, wishes }, { group }] = [sheetOf(session, documentId), session];
   const own = session.devicesOfPerson(session.deviceId);
   const claims = [
-    ...waitersOn(session, documentId).map(one => ({ ...one, state: words.states.waiting })),
+    ...waitersOn(session, documentId).map(one => ({ ...one, state: 'waiting' as const })),
     ...wishes
       .filter(wish => isOpen(wish, group))
       .map(one => ({
         ...one,
-        state: words.states[shownState(group, one)?.type === 'confirmed' ? 'confirmed' : 'requested'],
+        state: shownState(group, one)?.type === 'confirmed' ? ('confirmed' as const) : ('requested' as const),
       })),
   ];
   const states = new Map(
@@ -188,12 +198,12 @@ export function upcoming(session: SpaceSession, documentId: DocumentId): Upcomin
   );
   return bookables.flatMap(slot => {
     const state = states.get(slot.resource);
-    return state === undefined || (isPast(slot) && state !== words.states.requested)
+    return state === undefined || (isPast(slot) && state !== 'requested')
       ? []
       : {
           key: slot.key,
           title: shownTitle(slot),
-          state,
+          state: words.states[state],
           atMs: slot.when?.startMs ?? Number.MAX_SAFE_INTEGER,
         };
   });

@@ -4,29 +4,26 @@
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { GroupSession } from '../../session/group-session.ts';
-import { listed } from '../../../ui/booking-words.ts';
-import { putAwayWish, type Bookable, type BookingSheet } from '../../../bookings/booking-sheet.ts';
+import { putAwayWish, type BookingSheet } from '../../../bookings/booking-sheet.ts';
 import type { Wishes } from './line.ts';
 import { words } from './words.ts';
 import type { Editing } from '../editing.ts';
+import { nameOf } from '../../../ui/names.ts';
+import { fullTitle } from '../dates/local-dates.ts';
 
 /** More of them are not shown; the latest are. */
 const shownMax = 5;
 
-/** Who has booked of it, as `You` and names. */
-function bookersOf(bookable: Bookable, wishes: Wishes, group: GroupSession | undefined): readonly string[] {
-  const all = [...wishes.confirmedOf(bookable, group).values()].map(name =>
-    wishes.isMine(name) ? words.deleting.you : (wishes.whoOf(name) ?? words.someone),
+/** `confirmed`: the names of its confirmed wishes. */
+function bookedSentence(confirmed: readonly string[], wishes: Wishes): string {
+  const others = confirmed.filter(name => !wishes.isMine(name));
+  if (others.length === 0) return words.deleting.youBooked;
+  const names = [...new Set(others.map(name => wishes.whoOf(name) ?? ''))].map(nameOf);
+  if (others.length < confirmed.length) names.unshift(words.deleting.you);
+  return words.deleting.booked(
+    names.length > 4 ? [...names.slice(0, 3), words.deleting.more(names.length - 3)] : names,
   );
-  const different = [...new Set(all)].sort(
-    (a, b) => Number(b === words.deleting.you) - Number(a === words.deleting.you),
-  );
-  return different.length > 4
-    ? [...different.slice(0, 3), words.deleting.more(different.length - 3)]
-    : different;
 }
-const haveWords = (bookers: readonly string[]): string =>
-  `${listed(bookers)} ${bookers.length > 1 || bookers[0] === words.deleting.you ? 'have' : 'has'}`;
 
 /** What is deleted and booked, until those who booked it have put that away. */
 export function deletedOf(
@@ -40,12 +37,12 @@ export function deletedOf(
     const names = [...wishes.confirmedOf(bookable, group).values()];
     if (names.every(name => wishes.isPutAway(name))) continue;
     const own = names.filter(name => wishes.isMine(name));
-    const title = bookable.title || words.untitled;
+    const title = fullTitle(bookable) || words.untitled;
     lines.push(
       html`<li>
         <span
-          >${words.deleting.who(bookable.by)} <strong>${title}</strong>.
-          ${haveWords(bookersOf(bookable, wishes, group))} booked it.</span
+          >${words.deleting.who(bookable.by, title, text => html`<strong>${text}</strong>`)}
+          ${bookedSentence(names, wishes)}</span
         >
         <button
           type="button"

@@ -27,6 +27,7 @@ import {
 } from '../../people/who-confirms.ts';
 import { words } from './words.ts';
 import { throughMailbox } from './through-mailbox.ts';
+import { words as takeOverWords } from './take-over-words.ts';
 
 /** Only a device that has never met the group needs it. The code that knows is loaded for the next update. */
 export function founderName(session: SpaceSession): string | undefined {
@@ -40,7 +41,8 @@ export function founderName(session: SpaceSession): string | undefined {
 export function decidingOf(session: SpaceSession): DecidingWords & { readonly isUrgent: boolean } {
   const { group } = session;
   const view = group.view();
-  if (group.isRestored && view?.state === 'none') return { tone: 'calm', ...words.restored, isUrgent: true };
+  if (group.isRestored && view?.state === 'none')
+    return { tone: 'calm', ...takeOverWords.restored, isUrgent: true };
   const nameOf = (deviceId: DeviceId) => nameOfDevice(session, deviceId);
   const said = decidingWords(view, nameOf, deviceId => needsLink(session, deviceId), founderName(session));
   const isUrgent = said.tone === 'waiting';
@@ -132,7 +134,7 @@ export function footOf(
       <summary>${words.how}</summary>
       ${deciding.isUrgent ? nothing : decidingLine(deciding)} ${throughMailbox(session, view)}
       <p>${whoConfirmsButton(session)}</p>
-      ${wouldCopyHelp(view) ? html`<p>${words.alwaysOn} <a href=${settingsHref}>${words.settings}</a>.</p>` : nothing}
+      ${wouldCopyHelp(view) ? html`<p>${words.alwaysOn(text => html`<a href=${settingsHref}>${text}</a>`)}</p>` : nothing}
       ${booked === 0 ? nothing : html`<p>${words.howToRelease}</p>`}
     </details>
     ${

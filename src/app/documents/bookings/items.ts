@@ -5,10 +5,10 @@ import { directoryOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { Party } from '../../../workspace/model/agreed.ts';
 import type { Items } from '../kind.ts';
-import { words } from './words.ts';
 import { readSheet, partiesOf, slotFacts, waitersIn } from '../../../workspace/model/sheet.ts';
-import { slotFields, describe } from '../../../workspace/model/fields.ts';
+import { slotFields } from '../../../workspace/model/fields.ts';
 import { nodeOf } from '../../../workspace/model/edits.ts';
+import { describeShown } from '../shown-fields.ts';
 
 /** The sheet, with people's present names. */
 export function sheetOf(
@@ -42,10 +42,10 @@ function parties(session: SpaceSession, documentId: DocumentId, key: string | un
 
 export const items: Items = {
   tree: sheetTree,
-  agreed: { verb: words.verb, parties },
+  agreed: { verb: 'booked', parties },
   contents(session, documentId, node) {
     const sheet = sheetOf(session, documentId);
     const slot = [...sheet.deleted, ...sheet.bookables].find(({ key }) => key === keyOf(node));
-    return slot ? describe(slotFields, factsOn(session, documentId, sheet)(slot)) : [];
+    return slot ? describeShown(slotFields, factsOn(session, documentId, sheet)(slot)) : [];
   },
 };

@@ -1,13 +1,11 @@
 import type { Kind } from '../kind.ts';
+import { kindWords } from '../kind-words.ts';
 
 export const bookings = {
   place: 4,
-  name: 'Bookings',
-  command: 'New booking sheet',
-  also: 'create reserve slot seat ticket',
+  ...kindWords.bookings,
   icon: 'bookings',
-  untitled: 'Untitled bookings',
-  item: 'line',
+  storedUntitled: 'Untitled bookings',
   hasRows: true,
   content: () => import('./content.ts'),
   screen: () => import('./screen.ts'),

@@ -14,10 +14,11 @@ import {
   type BookingSheet,
   type Wish,
 } from '../../../bookings/booking-sheet.ts';
-import { whenOf } from '../../../ui/format.ts';
+import { whenOf, formatDate } from '../../../ui/format.ts';
 import { labelOf } from './selection.ts';
 import { isOpen } from '../../../workspace/model/sheet.ts';
 import { overlapsAmong } from '../../../base/time-span.ts';
+import { words } from './words.ts';
 
 /** Whose a place is. */
 export interface Owner {
@@ -60,7 +61,7 @@ const atOnceMs = 3000;
 /** Of two hundred who want a ticket. */
 const othersShown = 4;
 
-const timeOf = (wallMs: number): string => new Date(wallMs).toLocaleTimeString('en-GB');
+const timeOf = (wallMs: number): string => formatDate(wallMs, { timeStyle: 'medium' });
 
 /** The wishes of a sheet, found by their names and by what they are for. */
 export class Wishes {
@@ -214,7 +215,7 @@ export class Wishes {
   ): readonly string[] {
     const nowMs = Date.now();
     const firstOf = new Map<number, Wish>();
-    const words: string[] = [];
+    const lines: string[] = [];
     for (const wish of all) {
       const { name, place, who, wallMs, deviceId } = wish;
       const isAsked = !wish.isHeld || wish.isWanted;
@@ -222,13 +223,12 @@ export class Wishes {
       if (!firstOf.has(place)) firstOf.set(place, wish);
       const isJustNow = view?.decides === true && Math.abs(nowMs - (wallMs ?? 0)) < atOnceMs;
       if (this.#isOurs(deviceId) || isJustNow) continue;
-      const seat = kind === 'seats' && place > 0 ? `Seat ${String(place)}: ` : '';
-      const first = firstOf.get(place) === wish ? ' first' : '';
-      const when = wallMs === undefined ? '' : `, ${whenOf(wallMs, nowMs)}`;
-      words.push(`${seat}${who} asked${first}${when}`);
+      const seat = kind === 'seats' && place > 0 ? `${words.seat(place)}: ` : '';
+      const when = wallMs === undefined ? undefined : whenOf(wallMs, nowMs);
+      lines.push(seat + words.asked(who, firstOf.get(place) === wish, when));
     }
-    const more = words.length - othersShown;
-    return more > 1 ? [...words.slice(0, othersShown), `${String(more)} more asked`] : words;
+    const more = lines.length - othersShown;
+    return more > 1 ? [...lines.slice(0, othersShown), words.moreAsked(more)] : lines;
   }
 
   /** Nothing of what is over. */
@@ -254,7 +254,7 @@ export class Wishes {
     });
     // Nobody confirms the hold of a part by hand.
     const asked = wish.parts.length > 0 ? { ...wish, isWanted: true } : wish;
-    const words = wishWords(asked, isGone ? { type: 'expired' } : decided, view, {
+    const status = wishWords(asked, isGone ? { type: 'expired' } : decided, view, {
       next,
       holders,
       isNumbered: this.#bookables.get(resource)?.kind === 'seats',
@@ -263,7 +263,7 @@ export class Wishes {
       hasRoom: group?.hasRoom((wished.pool ?? wished).resource) ?? true,
       heldUntil: heldUntilMs === undefined ? '' : timeOf(heldUntilMs),
     });
-    return [{ name, place, together, ...words }];
+    return [{ name, place, together, ...status }];
   }
 }
 

@@ -21,7 +21,11 @@ function timeCells({ startMs, endMs, zone, isAllDay }: TimeSpan): string[] {
   return isAllDay ? [start.date, '', endDate] : [start.date, start.time, `${endDate} ${end.time}`.trim()];
 }
 
-function bookingsTable(document: Document, { bookables, wishes }: BookingSheet, group: Decisions): Table {
+export function bookingsTable(
+  document: Document,
+  { bookables, wishes }: BookingSheet,
+  group: Decisions,
+): Table {
   const named = new Map(wishes.map(wish => [wish.name, wish]));
   const hasSeats = bookables.some(({ kind }) => kind === 'seats');
   const rows = bookables.flatMap(slot =>

@@ -11,6 +11,7 @@ import type { Directory } from '../../../workspace/model/people.ts';
 import { isOpen, isPast } from '../../../workspace/model/sheet.ts';
 import { shownTitle } from '../dates/local-dates.ts';
 import { words } from './words.ts';
+import { nameOf } from '../../../ui/names.ts';
 
 export interface Miss {
   readonly deviceId: DeviceId;
@@ -61,7 +62,7 @@ export function noPlaceList(
   const lines = [...misses].flatMap(([key, { who, slot }]) =>
     served.has(key) || slot === undefined || isPast(slot)
       ? []
-      : html`<li><bdi>${who}</bdi>: ${shownTitle(slot)}</li>`,
+      : html`<li><bdi>${nameOf(who)}</bdi>: ${shownTitle(slot)}</li>`,
   );
   if (lines.length === 0) return nothing;
   return html`<details class="no-place" open>

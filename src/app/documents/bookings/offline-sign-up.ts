@@ -1,7 +1,6 @@
 /** An organiser's controls for the tickets that devices hold (src/bookings/held-tickets.ts). */
 import { html } from 'lit';
 import { deviceOf } from '../../../bookings/booking-sheet.ts';
-import { listed } from '../../../ui/booking-words.ts';
 import { hasOfflineSignUp, releaseTickets, setOfflineSignUp } from '../../../bookings/held-tickets.ts';
 import { ask, askFor } from '../../../ui/ask.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
@@ -9,12 +8,14 @@ import { deviceNamer } from '../../people/device-name.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { Editing } from '../editing.ts';
 import type { Line } from './line.ts';
-import { words } from './words.ts';
+import { words } from './organiser-words.ts';
+import { wholeListOf } from '../../../ui/format.ts';
+import { nameOf } from '../../../ui/names.ts';
 
 export function holdersOfTickets(session: SpaceSession, tickets: readonly string[]): string {
-  const nameOf = deviceNamer(session);
+  const nameOfDevice = deviceNamer(session);
   const devices = tickets.flatMap(name => deviceOf(name) ?? []);
-  return listed([...new Set(devices.map(device => nameOf(device) ?? words.someone))]);
+  return wholeListOf([...new Set(devices.map(device => nameOfDevice(device) ?? ''))].map(nameOf));
 }
 
 export function offlineSignUpItem({ values }: Editing): MenuItem {

@@ -9,6 +9,7 @@ import type { Edit } from '../../../workspace/model/edits.ts';
 import type { Allowance } from '../../../workspace/model/allowance.ts';
 import type { Line } from './line.ts';
 import { words } from './words.ts';
+import { fullTitle } from '../dates/local-dates.ts';
 
 /** What a line needs of the sheet's `Allowance`. */
 export interface Standing {
@@ -80,7 +81,7 @@ export function joinButton(
   return html`<button
     type="button"
     class="button quiet"
-    aria-label="${words.waiting.join}: ${bookable.title}"
+    aria-label="${words.waiting.join}: ${fullTitle(bookable)}"
     @click=${() => editing.apply(joining(editing, bookable))}
   >
     ${words.waiting.join}
@@ -104,7 +105,7 @@ export function waitersOf(
         : html`<button
             type="button"
             class="button quiet"
-            aria-label="${words.waiting.leave}: ${bookable.title}"
+            aria-label="${words.waiting.leave}: ${fullTitle(bookable)}"
             @click=${() => editing.apply(leaving(editing, bookable, own))}
           >
             ${words.waiting.leave}

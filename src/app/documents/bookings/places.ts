@@ -16,6 +16,7 @@ import type { EditRequest } from '../dates/edit-dates.ts';
 import type { Editing } from '../editing.ts';
 import type { Wishes } from './line.ts';
 import { words } from './words.ts';
+import { fullTitle } from '../dates/local-dates.ts';
 
 export function placesOf(
   editing: Editing,
@@ -30,7 +31,7 @@ export function placesOf(
     max: placesMax,
     refusal: (slot, places) => {
       if (!isAsked(slot)) return undefined;
-      if (slot.pool && places > 1) return words.placesFixed(slot.title);
+      if (slot.pool && places > 1) return words.placesFixed(fullTitle(slot));
       const owners = ownersOf(session.group, slot);
       const open = wishes.for(slot).filter(wish => isOpen(wish, session.group));
       const kept = [...owners.values()].filter(
@@ -42,7 +43,7 @@ export function placesOf(
           ? Math.max(...owners.keys(), ...open.map(({ place }) => place))
           : open.length + kept,
       );
-      return places < needed ? words.placesNeeded(slot.title, needed, kept) : undefined;
+      return places < needed ? words.placesNeeded(fullTitle(slot), needed, kept) : undefined;
     },
     set: (slot, places) => {
       if (places === slot.places) return;

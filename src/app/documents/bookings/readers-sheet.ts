@@ -4,6 +4,7 @@ import type { Bookable, BookingSheet, Decisions } from '../../../bookings/bookin
 import { titleOf, type Agenda } from './agenda.ts';
 import { askedWords, requestsOf, type Requests } from './requests.ts';
 import { words } from './words.ts';
+import { nameOf } from '../../../ui/names.ts';
 
 export function readersSheet(
   title: TemplateResult,
@@ -32,8 +33,9 @@ export function briefOf(
 ): { readonly said: string; readonly state: 'free' | 'mine' | 'gone' } {
   const left = Math.max(0, places - owners.length);
   if (owners.some(({ isMine }) => isMine)) return { said: words.yours, state: 'mine' };
-  const said = kind !== 'slot' ? words.free(left, places) : left > 0 ? words.agenda.free : owners[0]?.who;
-  return { said: said ?? words.someone, state: left > 0 ? 'free' : 'gone' };
+  const said =
+    kind !== 'slot' ? words.free(left, places) : left > 0 ? words.agenda.free : nameOf(owners[0]?.who ?? '');
+  return { said, state: left > 0 ? 'free' : 'gone' };
 }
 
 function line(requests: Requests): TemplateResult {

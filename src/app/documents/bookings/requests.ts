@@ -32,7 +32,7 @@ export function requestsOf(
     bookable,
     owners: [...confirmedOf(group, bookable, name => named.get(name))].map(([place, name]) => ({
       place,
-      who: named.get(name)?.who ?? words.someone,
+      who: named.get(name)?.who ?? 'Someone',
     })),
     wishes: open.get(bookable.resource) ?? [],
   }));
@@ -42,14 +42,25 @@ export function requestsOf(
 export const seatOf = ({ kind }: Bookable, { place }: Pick<Wish, 'place'>): number | undefined =>
   kind === 'seats' && place > 0 ? place : undefined;
 
-export function askedWords({ bookable, owners, wishes }: Requests): string {
+/** Exports do not depend on the language. */
+export const exportedWording = {
+  seat: (place: number) => `Seat ${String(place)}`,
+  booked: (who: string) => `${who}, confirmed`,
+  asked: (who: string) => `${who} asked`,
+  nobody: 'No requests',
+};
+
+export function askedWords(
+  { bookable, owners, wishes }: Requests,
+  wording: typeof exportedWording = { ...words.reader, seat: words.seat },
+): string {
   const seated = (one: Pick<Wish, 'place'>, said: string): string => {
     const seat = seatOf(bookable, one);
-    return seat === undefined ? said : `${words.seat(seat)}: ${said}`;
+    return seat === undefined ? said : `${wording.seat(seat)}: ${said}`;
   };
   const said = [
-    ...owners.map(owner => seated(owner, words.reader.booked(owner.who))),
-    ...wishes.map(wish => seated(wish, words.reader.asked(wish.who))),
+    ...owners.map(owner => seated(owner, wording.booked(owner.who))),
+    ...wishes.map(wish => seated(wish, wording.asked(wish.who))),
   ];
-  return said.join(' · ') || words.reader.nobody;
+  return said.join(' · ') || wording.nobody;
 }

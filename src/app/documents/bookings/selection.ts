@@ -1,17 +1,18 @@
 /** Choosing the places of a joint booking: the selection, its checkboxes and its bar. */
 import { html, nothing, type ReactiveControllerHost, type TemplateResult } from 'lit';
 import type { Bookable } from '../../../bookings/booking-sheet.ts';
-import { listed } from '../../../ui/booking-words.ts';
 import { partsMax } from '../../../bookings/together.ts';
 import { words } from './words.ts';
+import { wholeListOf } from '../../../ui/format.ts';
+import { fullTitle } from '../dates/local-dates.ts';
 
 export interface Chosen {
   readonly bookable: Bookable;
   readonly place: number;
 }
 
-export const labelOf = ({ bookable: { title, kind }, place }: Chosen): string =>
-  `${title || words.untitled}${kind === 'seats' ? ` (${words.seat(place)})` : ''}`;
+export const labelOf = ({ bookable, place }: Chosen): string =>
+  `${fullTitle(bookable) || words.untitled}${bookable.kind === 'seats' ? ` (${words.seat(place)})` : ''}`;
 
 export class Selection {
   readonly #host: ReactiveControllerHost;
@@ -43,7 +44,7 @@ export class Selection {
     return html`<label class="choose"
       ><input
         type="checkbox"
-        aria-label=${words.together.select(bookable.title)}
+        aria-label=${words.together.select(fullTitle(bookable))}
         .checked=${this.placesOf(bookable)?.includes(1) === true}
         @change=${() => this.toggle(bookable, 1)}
       />${words.together.selectShort}</label
@@ -76,7 +77,7 @@ export class Selection {
     };
     return html`<div class="together ${isChoosing ? 'choosing' : ''}">
       <span aria-live="polite"
-        >${isChoosing ? (isReady ? together.allOrNone(listed(chosen.map(labelOf))) : hint) : nothing}</span
+        >${isChoosing ? (isReady ? together.allOrNone(wholeListOf(chosen.map(labelOf))) : hint) : nothing}</span
       >
       ${isChoosing ? html`<button type="button" class="button primary" ?disabled=${!isReady} @click=${submit}>${together.book}</button>` : nothing}
       <button type="button" class="button quiet" @click=${() => this.#set(isChoosing ? undefined : [])}>

@@ -9,9 +9,11 @@ import type { DeviceId } from '../../../base/ids.ts';
 import { dayOf } from '../../../ui/format.ts';
 import { refusalWords } from '../../../ui/booking-words.ts';
 import type { Bookable } from '../../../bookings/booking-sheet.ts';
-import { words } from './words.ts';
+import { words } from './take-over-words.ts';
 import { ask } from '../../../ui/ask.ts';
 import { tell } from '../../../ui/tell.ts';
+import { nameWords } from '../../../ui/name-words.ts';
+import { fullTitle } from '../dates/local-dates.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;
 /** That one device is away is how every evening ends. Only after so long may it be given up. */
@@ -111,7 +113,7 @@ export function conflictsOf(
   whoOf: (name: string) => string | undefined,
 ): TemplateResult | typeof nothing {
   if (conflicts.length === 0) return nothing;
-  const nameOf = (wish: string): string => whoOf(wish) ?? words.someone;
+  const nameOf = (wish: string): string => whoOf(wish) ?? nameWords.someone;
   const here = new Map(bookables.map(bookable => [bookable.resource, bookable]));
   const lost = conflicts.filter(({ resource }) => here.has(resource));
   if (lost.length === 0) return nothing;
@@ -121,9 +123,9 @@ export function conflictsOf(
     <ul>
       ${lost.map(({ wish, resource, place, owner }) => {
         const bookable = here.get(resource);
-        const seat = bookable?.kind === 'seats' ? words.conflicts.place(place) : '';
+        const title = bookable ? fullTitle(bookable) : '';
         return html`<li>
-          ${bookable?.title ?? ''}${seat}:
+          ${bookable?.kind === 'seats' ? words.conflicts.place(title, place) : title}:
           ${words.conflicts.had(nameOf(wish), owner === undefined ? undefined : nameOf(owner))}
         </li>`;
       })}

@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { GroupView } from '../../../replica/group/view.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
+import { words } from './words.ts';
 
 export function throughMailbox(
   { mailbox }: Pick<SpaceSession, 'mailbox'>,
@@ -10,10 +11,6 @@ export function throughMailbox(
   if (mailbox?.status.isOn !== true || view === undefined) return nothing;
   const { voters, majority } = view;
   return html`<p class="promise">
-    ${
-      voters.length > 1
-        ? `Requests and answers wait on the server. To confirm them, ${String(majority)} of those ${String(voters.length)} must still be online at the same time.`
-        : 'Requests and answers wait on the server, so you don’t have to be online at the same time.'
-    }
+    ${voters.length > 1 ? words.mailbox.quorum(majority, voters.length) : words.mailbox.alone}
   </p>`;
 }

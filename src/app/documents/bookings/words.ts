@@ -1,271 +1,345 @@
 /** Labels and headings of a booking sheet. What became of a wish is in booking-words.ts. */
-import { countOf } from '../../../ui/quantities.ts';
+import { type Tag, t, rich } from '../../../ui/messages.ts';
+import { numberOf, wholeListOf } from '../../../ui/format.ts';
+import { nameOf } from '../../../ui/names.ts';
 
 export const words = {
-  sheetName: 'Name of the booking sheet',
-  placeholder: 'What can people book?',
-  untitled: 'Untitled',
-  someone: 'Someone',
+  sheetName: t('bookings.sheetName', 'Name of the booking sheet'),
+  placeholder: t('bookings.placeholder', 'What can people book?'),
+  untitled: t('bookings.untitled', 'Untitled'),
+  someone: t('bookings.someone', 'Someone'),
 
   acts: {
-    confirm: 'Confirm',
-    withdraw: 'Cancel request',
-    'let-go': 'Release',
-    cancel: 'Cancel',
-    'put-away': 'Dismiss',
+    confirm: t('bookings.acts.confirm', 'Confirm'),
+    withdraw: t('bookings.acts.withdraw', 'Cancel request'),
+    'let-go': t('bookings.acts.letGo', 'Release'),
+    cancel: t('bookings.acts.cancel', 'Cancel'),
+    'put-away': t('bookings.acts.putAway', 'Dismiss'),
   },
 
   add: {
-    title: 'Add what can be booked',
-    placeholder: 'Add a time, a room, a table…',
-    kind: 'How it is booked',
-    kinds: { slot: 'One booking', seats: 'Numbered seats', tickets: 'Places' },
-    howMany: 'How many',
-    add: 'Add',
-    dates: 'Dates…',
+    title: t('bookings.add.title', 'Add what can be booked'),
+    placeholder: t('bookings.add.placeholder', 'Add a time, a room, a table…'),
+    kind: t('bookings.add.kind', 'How it is booked'),
+    kinds: {
+      slot: t('bookings.add.kinds.slot', 'One booking'),
+      seats: t('bookings.add.kinds.seats', 'Numbered seats'),
+      tickets: t('bookings.add.kinds.tickets', 'Places'),
+    },
+    howMany: t('bookings.add.howMany', 'How many'),
+    add: t('bookings.add.add', 'Add'),
+    dates: t('bookings.add.dates', 'Dates…'),
   },
   room: {
     pooled: (most: number): string =>
-      `This space is nearing its limit of ${most.toLocaleString('en')} different things to book, so these slots will count as one for every 400.`,
+      t(
+        'bookings.room.pooled',
+        'This space is nearing its limit of {most} different things to book, so these slots will count as one for every 400.',
+        { most: numberOf(most) },
+      ),
     over: (most: number, left: number): string =>
-      `A space can book ${most.toLocaleString('en')} different things in its life, and this one has room for ${String(left)} more. Past that, slots can’t be booked. Add fewer, or start another space.`,
+      t(
+        'bookings.room.over',
+        'A space can book {most} different things in its life, and this one has room for {left} more. Past that, slots can’t be booked. Add fewer, or start another space.',
+        { most: numberOf(most), left },
+      ),
   },
   agenda: {
-    list: 'List',
-    week: 'Week',
-    mine: 'Mine',
-    noneMine: 'You have no bookings here.',
-    empty: 'Nothing this week.',
-    before: 'Previous week',
-    after: 'Next week',
-    free: 'Free',
-    past: (count: number): string => `Past (${String(count)})`,
-    ownTime: (zone: string): string => `Times are in your zone, ${zone.replaceAll('_', ' ')}.`,
+    list: t('bookings.agenda.list', 'List'),
+    week: t('bookings.agenda.week', 'Week'),
+    mine: t('bookings.agenda.mine', 'Mine'),
+    noneMine: t('bookings.agenda.noneMine', 'You have no bookings here.'),
+    empty: t('bookings.agenda.empty', 'Nothing this week.'),
+    before: t('bookings.agenda.before', 'Previous week'),
+    after: t('bookings.agenda.after', 'Next week'),
+    free: t('bookings.agenda.free', 'Free'),
+    past: (count: number): string => t('bookings.agenda.past', 'Past ({count})', { count }),
+    ownTime: (zone: string) =>
+      t('bookings.agenda.ownTime', 'Times are in your zone, {zone}.', { zone: zone.replaceAll('_', ' ') }),
   },
-  calendar: { mine: 'Download my bookings (.ics)', all: 'Download all dates (.ics)', untitled: 'Bookings' },
+  calendar: {
+    mine: t('bookings.calendar.mine', 'Download my bookings (.ics)'),
+    all: t('bookings.calendar.all', 'Download all dates (.ics)'),
+    untitled: t('bookings.calendar.untitled', 'Bookings'),
+  },
   holders: {
-    label: 'Who has one',
-    one: (who: string, isHeld: boolean): string => (isHeld ? `${who} (held)` : who),
-    seated: (place: number, who: string, isHeld: boolean): string =>
-      `${who} (no. ${String(place)}${isHeld ? ', held' : ''})`,
-    all: (count: number): string => `Who has one (${String(count)})`,
+    label: t('bookings.holders.label', 'Who has one'),
+    one: (who: string, isHeld: boolean) =>
+      isHeld ? t('bookings.holders.held', '{who} (held)', { who: nameOf(who) }) : nameOf(who),
+    seated: (place: number, who: string, isHeld: boolean) =>
+      t(
+        'bookings.holders.seated',
+        '{isHeld, select, true {{who} (no. {place}, held)} other {{who} (no. {place})}}',
+        { isHeld, who: nameOf(who), place },
+      ),
+    all: (count: number): string => t('bookings.holders.all', 'Who has one ({count})', { count }),
   },
   waiting: {
-    join: 'Join waiting list',
-    leave: 'Leave waiting list',
-    you: 'you',
-    list: (names: readonly string[]): string =>
-      `Waiting list: ${names.map((name, at) => `${String(at + 1)}. ${name}`).join(', ')}`,
+    join: t('bookings.waiting.join', 'Join waiting list'),
+    leave: t('bookings.waiting.leave', 'Leave waiting list'),
+    you: t('bookings.waiting.you', 'you'),
+    list: (names: readonly string[]) =>
+      t('bookings.waiting.list', 'Waiting list: {names}', {
+        names: wholeListOf(
+          names.map((name, at) => `${String(at + 1)}. ${nameOf(name)}`),
+          'comma',
+        ),
+      }),
   },
   limit: {
-    menu: 'Limit per person…',
-    field: 'Bookings per person',
+    menu: t('bookings.limit.menu', 'Limit per person…'),
+    field: t('bookings.limit.field', 'Bookings per person'),
     question: {
-      title: 'Limit per person',
-      text: 'Upcoming bookings and places on waiting lists count. Leave it empty for no limit.',
-      no: 'Cancel',
-      yes: 'Save',
+      title: t('bookings.limit.question.title', 'Limit per person'),
+      text: t(
+        'bookings.limit.question.text',
+        'Upcoming bookings and places on waiting lists count. Leave it empty for no limit.',
+      ),
+      no: t('bookings.limit.question.no', 'Cancel'),
+      yes: t('bookings.limit.question.yes', 'Save'),
     },
-    line: (limit: number, left: number): string =>
-      `Up to ${countOf(limit, 'booking')} per person.${left === 0 ? ' You’ve reached that limit.' : ''}`,
-    over: (who: string, count: number): string => `${who} has ${String(count)}, which is over the limit.`,
+    line: (limit: number, left: number): string => {
+      const line = t(
+        'bookings.limit.line',
+        '{limit, plural, one {Up to {limit} booking per person.} other {Up to {limit} bookings per person.}}',
+        { limit },
+      );
+      return left === 0 ? `${line} ${t('bookings.limit.reached', 'You’ve reached that limit.')}` : line;
+    },
+    over: (who: string, count: number): string =>
+      t('bookings.limit.over', '{who} has {count}, which is over the limit.', { who: nameOf(who), count }),
   },
   question: {
-    menu: 'Ask a question…',
-    field: 'Question',
-    example: 'What will you bring?',
+    menu: t('bookings.question.menu', 'Ask a question…'),
+    field: t('bookings.question.field', 'Question'),
+    example: t('bookings.question.example', 'What will you bring?'),
     setting: {
-      title: 'Ask a question with each booking',
-      text: 'Replying is optional, and only members see the replies. Leave it empty to ask nothing.',
-      no: 'Cancel',
-      yes: 'Save',
+      title: t('bookings.question.setting.title', 'Ask a question with each booking'),
+      text: t(
+        'bookings.question.setting.text',
+        'Replying is optional, and only members see the replies. Leave it empty to ask nothing.',
+      ),
+      no: t('bookings.question.setting.no', 'Cancel'),
+      yes: t('bookings.question.setting.yes', 'Save'),
     },
     asking: {
-      title: 'One question',
-      text: 'Replying is optional. Members can see your reply.',
-      no: 'Cancel',
-      yes: 'Book',
+      title: t('bookings.question.asking.title', 'One question'),
+      text: t('bookings.question.asking.text', 'Replying is optional. Members can see your reply.'),
+      no: t('bookings.question.asking.no', 'Cancel'),
+      yes: t('bookings.question.asking.yes', 'Book'),
     },
-    reply: (who: string, reply: string): string => `${who}: “${reply}”`,
+    reply: (who: string, reply: string): string =>
+      t('bookings.question.reply', '{who}: “{reply}”', { who: nameOf(who), reply }),
   },
   closing: {
-    close: 'Close sign-up',
-    reopen: 'Reopen sign-up',
-    closed: { sentence: 'Sign-up is closed.', detail: 'People can still see and cancel their bookings.' },
-    late: (who: string): string => `Late: the request of ${who} arrived after sign-up was closed.`,
-  },
-  forSomeone: {
-    menu: 'Book for someone…',
-    question: { title: 'Book for someone', no: 'Cancel', yes: 'Book' },
-    seat: 'Seat',
-    cancel: (name: string): string => `Cancel for ${name}…`,
-    cancelQuestion: (name: string) => ({
-      title: `Cancel the booking for ${name}?`,
-      no: 'Keep it',
-      yes: 'Cancel booking',
-    }),
-  },
-  noPlace: (count: number): string => `Asked and got no place (${String(count)})`,
-  lists: {
-    print: { name: 'Print a page for each name', day: 'Print a page for each day' },
-    csv: 'Download the bookings (.csv)',
-    what: 'What',
-    when: 'When',
-  },
-  offlineSignUp: {
-    menu: 'Offline sign-up…',
-    field: 'Allow offline sign-up',
-    question: {
-      title: 'Offline sign-up',
-      text: 'Each device sets aside up to three places, so that it can confirm a sign-up while offline. Others may then have to wait for the last places. It doesn’t apply to numbered seats, or while the sheet has a guest link.',
-      no: 'Cancel',
-      yes: 'Save',
+    close: t('bookings.closing.close', 'Close sign-up'),
+    reopen: t('bookings.closing.reopen', 'Reopen sign-up'),
+    closed: {
+      sentence: t('bookings.closing.closed.sentence', 'Sign-up is closed.'),
+      detail: t('bookings.closing.closed.detail', 'People can still see and cancel their bookings.'),
     },
-    release: 'Release places set aside…',
-    releaseQuestion: (count: number, holders: string) => ({
-      title: `Release ${countOf(count, 'place')}?`,
-      text: `Places set aside by ${holders} may have been used offline already. Those bookings would be lost, although they were shown as confirmed.`,
-      no: 'Cancel',
-      yes: 'Release',
+    late: (who: string): string =>
+      t('bookings.closing.late', 'Late: the request of {who} arrived after sign-up was closed.', {
+        who: nameOf(who),
+      }),
+  },
+  noPlace: (count: number): string => t('bookings.noPlace', 'Asked and got no place ({count})', { count }),
+  lists: {
+    print: {
+      name: t('bookings.lists.print.name', 'Print a page for each name'),
+      day: t('bookings.lists.print.day', 'Print a page for each day'),
+    },
+    csv: t('bookings.lists.csv', 'Download the bookings (.csv)'),
+    what: t('bookings.lists.what', 'What'),
+    when: t('bookings.lists.when', 'When'),
+  },
+  more: (title: string): string => t('bookings.more', '{title}: more', { title }),
+  hold: t('bookings.hold', 'Hold it for now'),
+  holdOne: t('bookings.holdOne', 'Hold one for now'),
+
+  bookable: t('bookings.bookable', 'What can be booked'),
+  onePlaceMore: t('bookings.onePlaceMore', 'Add one more'),
+  release: t('bookings.release', 'Release…'),
+  placesFixed: (title: string): string =>
+    t(
+      'bookings.placesFixed',
+      '“{title}” is booked and belongs to a very long series, so it keeps its one place.',
+      { title },
+    ),
+  placesNeeded: (title: string, places: number, kept: number) =>
+    kept === 0
+      ? t(
+          'bookings.placesNeeded',
+          '“{title}” needs at least {places, plural, one {{places} place} other {{places} places}} for those who have booked or asked.',
+          { title, places },
+        )
+      : t(
+          'bookings.placesNeededAndKept',
+          '“{title}” needs at least {places, plural, one {{places} place} other {{places} places}} for those who have booked or asked, with {kept} kept for people to sign up offline.',
+          { title, places, kept },
+        ),
+  overbooked: (count: number): string =>
+    t('bookings.overbooked', 'Overbooked by {count}: places were taken away while people were booking.', {
+      count,
     }),
+  overlap: (title: string, names: string) =>
+    names === ''
+      ? t('bookings.overlap', 'Overlaps “{title}”.', { title })
+      : t('bookings.overlapBooked', 'Overlaps “{title}”, which is booked by {names}.', { title, names }),
+  clash: (names: string): string =>
+    t(
+      'bookings.clash',
+      'Clash: this time was added twice, and is also booked by {names}. One of you should cancel.',
+      { names },
+    ),
+  states: {
+    confirmed: t('bookings.states.confirmed', 'Confirmed'),
+    requested: t('bookings.states.requested', 'Requested'),
+    waiting: t('bookings.states.waiting', 'On the waiting list'),
   },
 
-  more: (title: string): string => `${title}: more`,
-  hold: 'Hold it for now',
-  holdOne: 'Hold one for now',
-
-  bookable: 'What can be booked',
-  onePlaceMore: 'Add one more',
-  release: 'Release…',
-  placesFixed: (title: string): string =>
-    `“${title}” is booked and belongs to a very long series, so it keeps its one place.`,
-  placesNeeded: (title: string, places: number, kept: number): string =>
-    `“${title}” needs at least ${countOf(places, 'place')} for those who have booked or asked${kept === 0 ? '' : `, with ${String(kept)} kept for people to sign up offline`}.`,
-  overbooked: (count: number): string =>
-    `Overbooked by ${String(count)}: places were taken away while people were booking.`,
-  overlap: (title: string, names: string): string =>
-    `Overlaps “${title}”${names === '' ? '' : `, which is booked by ${names}`}.`,
-  clash: (names: string): string =>
-    `Clash: this time was added twice, and is also booked by ${names}. One of you should cancel.`,
-  states: { confirmed: 'Confirmed', requested: 'Requested', waiting: 'On the waiting list' },
-
-  yours: 'Yours',
-  heldForYou: 'Held for you',
-  holds: (who: string): string => `${who} holds it`,
-  verb: 'booked',
-  bookedBy: (names: readonly string[]): string => `Booked by ${names.join(', ')}`,
-  book: 'Book',
-  bookOne: (title: string): string => `Book ${title}`,
+  yours: t('bookings.yours', 'Yours'),
+  heldForYou: t('bookings.heldForYou', 'Held for you'),
+  holds: (who: string): string => t('bookings.holds', '{who} holds it', { who: nameOf(who) }),
+  bookedBy: (names: readonly string[]): string =>
+    t('bookings.bookedBy', 'Booked by {names}', { names: wholeListOf(names.map(nameOf), 'comma') }),
+  book: t('bookings.book', 'Book'),
+  bookOne: (title: string): string => t('bookings.bookOne', 'Book {title}', { title }),
 
   together: {
-    begin: 'Choose several…',
-    stop: 'Stop choosing',
-    selectShort: 'Select',
-    select: (title: string): string => `Select ${title}`,
-    tooFew: 'Select two or more. You get all of them, or none.',
-    tooMany: (most: number): string => `You can book up to ${String(most)} together.`,
-    allOrNone: (all: string): string => `${all}. You get all of them, or none.`,
-    book: 'Book together',
-    with: (others: string): string => `Together with ${others}`,
-    neither: (others: string): string => `Not booked either: ${others}`,
-    cancel: 'Cancel all',
+    begin: t('bookings.together.begin', 'Choose several…'),
+    stop: t('bookings.together.stop', 'Stop choosing'),
+    selectShort: t('bookings.together.selectShort', 'Select'),
+    select: (title: string): string => t('bookings.together.select', 'Select {title}', { title }),
+    tooFew: t('bookings.together.tooFew', 'Select two or more. You get all of them, or none.'),
+    tooMany: (most: number): string =>
+      t('bookings.together.tooMany', 'You can book up to {most} together.', { most }),
+    allOrNone: (all: string): string =>
+      t('bookings.together.allOrNone', '{all}. You get all of them, or none.', { all }),
+    book: t('bookings.together.book', 'Book together'),
+    with: (others: string): string => t('bookings.together.with', 'Together with {others}', { others }),
+    neither: (others: string): string =>
+      t('bookings.together.neither', 'Not booked either: {others}', { others }),
+    cancel: t('bookings.together.cancel', 'Cancel all'),
   },
 
-  seats: (title: string): string => `Seats of ${title}`,
-  seat: (place: number): string => `Seat ${String(place)}`,
+  seats: (title: string): string => t('bookings.seats', 'Seats of {title}', { title }),
+  seat: (place: number): string => t('bookings.seat', 'Seat {place}', { place }),
   seatIs: {
-    free: 'free',
-    chosen: 'selected',
-    asked: 'requested, still free',
-    mine: 'yours',
-    gone: (who: string): string => `${who}’s`,
+    free: t('bookings.seatIs.free', 'free'),
+    chosen: t('bookings.seatIs.chosen', 'selected'),
+    asked: t('bookings.seatIs.asked', 'requested, still free'),
+    mine: t('bookings.seatIs.mine', 'yours'),
+    gone: (who: string): string => t('bookings.seatIs.gone', '{who}’s', { who: nameOf(who) }),
   },
-  free: (left: number, all: number): string =>
-    all > 1 ? `${String(left)} of ${String(all)} free` : left > 0 ? 'Free' : 'Booked',
+  free: (left: number, all: number) =>
+    all > 1
+      ? t('bookings.free', '{left} of {all} free', { left, all })
+      : t('bookings.single', '{isFree, select, true {Free} other {Booked}}', { isFree: left > 0 }),
 
-  left: (left: number, all: number, elsewhere: number): string =>
-    `${String(left)} of ${String(all)} left${elsewhere === 0 ? '' : `, ${String(elsewhere)} on other devices`}`,
-  take: 'Sign up',
-  takeOne: (title: string): string => `Sign up: ${title}`,
-  full: 'Limit reached',
+  left: (left: number, all: number, elsewhere: number) =>
+    elsewhere === 0
+      ? t('bookings.left', '{left} of {all} left', { left, all })
+      : t('bookings.leftElsewhere', '{left} of {all} left, {elsewhere} on other devices', {
+          left,
+          all,
+          elsewhere,
+        }),
+  take: t('bookings.take', 'Sign up'),
+  takeOne: (title: string): string => t('bookings.takeOne', 'Sign up: {title}', { title }),
+  full: t('bookings.full', 'Limit reached'),
 
   reader: {
-    about: ['You can see who has booked what.', 'To book, you need a link that can edit.'],
-    booked: (who: string): string => `${who}, confirmed`,
-    asked: (who: string): string => `${who} asked`,
-    nobody: 'No requests',
-    table: { name: 'Requests', head: ['What', 'Place', 'Name', 'Requested'] },
+    about: [
+      t('bookings.reader.about.label', 'You can see who has booked what.'),
+      t('bookings.reader.about.detail', 'To book, you need a link that can edit.'),
+    ],
+    booked: (who: string): string => t('bookings.reader.booked', '{who}, confirmed', { who: nameOf(who) }),
+    asked: (who: string): string => t('bookings.reader.asked', '{who} asked', { who: nameOf(who) }),
+    nobody: t('bookings.reader.nobody', 'No requests'),
   },
 
-  booked: (places: number): string => countOf(places, 'booking'),
-  options: 'Sheet options',
-  how: 'How bookings work',
-  alwaysOn: 'To have bookings confirmed at any time, keep Peerloom running on a computer that stays on: see',
-  settings: 'Settings',
+  booked: (places: number): string =>
+    t('bookings.booked', '{places, plural, one {{places} booking} other {{places} bookings}}', { places }),
+  options: t('bookings.options', 'Sheet options'),
+  how: t('bookings.how', 'How bookings work'),
+  alwaysOn: (link: Tag) =>
+    rich(
+      'bookings.alwaysOn',
+      'To have bookings confirmed at any time, keep Peerloom running on a computer that stays on: see <link>Settings</link>.',
+      { link },
+    ),
   offline: {
-    sentence: 'You’re offline.',
-    detail: 'Your request is sent when you reconnect; someone else may get it first.',
+    sentence: t('bookings.offline.sentence', 'You’re offline.'),
+    detail: t(
+      'bookings.offline.detail',
+      'Your request is sent when you reconnect; someone else may get it first.',
+    ),
   },
-  lost: 'Is a device lost?',
-  howToRelease:
+  lost: t('bookings.lost', 'Is a device lost?'),
+  howToRelease: t(
+    'bookings.howToRelease',
     'If you booked on a phone or laptop that you no longer have, choose Release… beside the booking. If that isn’t offered, ask the person who started this space to do it.',
+  ),
 
   deleting: {
-    section: 'Deleted, but booked',
-    who: (by: string): string => `${by} deleted`,
-    restore: 'Restore',
-    restoreOne: (title: string): string => `Restore ${title}`,
-    dismiss: 'Dismiss',
-    dismissOne: (title: string): string => `Dismiss: ${title}`,
-    you: 'You',
-    more: (count: number): string => `${String(count)} more`,
+    section: t('bookings.deleting.section', 'Deleted, but booked'),
+    who: (who: string, title: string, strong: Tag) =>
+      rich('bookings.deleting.who', '{who} deleted <strong>{title}</strong>.', {
+        who: nameOf(who),
+        strong,
+        title,
+      }),
+    restore: t('bookings.deleting.restore', 'Restore'),
+    restoreOne: (title: string): string => t('bookings.deleting.restoreOne', 'Restore {title}', { title }),
+    dismiss: t('bookings.deleting.dismiss', 'Dismiss'),
+    dismissOne: (title: string): string => t('bookings.deleting.dismissOne', 'Dismiss: {title}', { title }),
+    you: t('bookings.deleting.you', 'You'),
+    more: (count: number): string => t('bookings.deleting.more', '{count} more', { count }),
+    youBooked: t('bookings.deleting.youBooked', 'You have booked it.'),
+    booked: (names: readonly string[]) =>
+      t(
+        'bookings.deleting.booked',
+        '{count, plural, one {{names} has booked it.} other {{names} have booked it.}}',
+        { count: names.length, names: wholeListOf(names) },
+      ),
   },
 
   confirmers: {
-    handOver: 'Hand over to me',
-    handOverHelp: 'This is safe. It happens when you are next online together.',
-    cannotWait: 'Can’t wait?',
+    handOver: t('bookings.confirmers.handOver', 'Hand over to me'),
+    handOverHelp: t(
+      'bookings.confirmers.handOverHelp',
+      'This is safe. It happens when you are next online together.',
+    ),
+    cannotWait: t('bookings.confirmers.cannotWait', 'Can’t wait?'),
   },
   forecast: {
-    first: 'You are first in line for a place. It is not confirmed yet.',
-    contested: 'Others have asked too. You may not get this place.',
+    first: t('bookings.forecast.first', 'You are first in line for a place. It is not confirmed yet.'),
+    contested: t('bookings.forecast.contested', 'Others have asked too. You may not get this place.'),
   },
 
-  restored: {
-    sentence: 'Restored from a backup, with the bookings that were confirmed by then.',
-    detail: 'New bookings wait. If others still have this space, go online with them.',
-    takeOver:
-      'If the devices that confirmed bookings are lost, this device can confirm them instead, starting from the backup.',
-    sure: 'Do this only if you know that they’re lost. Bookings confirmed after the backup aren’t known here.',
-  },
-
-  takeOver: {
-    soon: (day: string): string =>
-      `If nobody sees that device until ${day}, this device can confirm bookings instead.`,
-    first: 'If the person who started this space never comes back, this device can confirm bookings instead.',
-    later: 'If the missing devices never come back, this device can confirm bookings instead.',
-    cost: 'If they do come back, bookings they confirmed in the meantime don’t count. You’ll see them as conflicts.',
-    ask: 'They’re gone for good…',
-    title: 'Confirm bookings without them?',
-    sure: 'Do this only if you know that the device which started this space is lost.',
-    unseen: (day: string): string =>
-      `Nobody here has seen them since ${day}. Do this only if you know they’re lost. A phone that’s just switched off comes back.`,
-    risk: 'If they come back, two people may have been promised the same place. Only what this device confirms counts then.',
-    now: 'This device can take over without them.',
-    askNow: 'Take over…',
-    sureNow:
-      'The latest bookings are fetched from the server’s copy first, if there is one. Any others aren’t known here.',
-    unfetched: 'Nothing was taken over, because the server’s copy could not be fetched. Try again later.',
-    wait: 'Wait for them',
-    do: 'Confirm here from now on',
-  },
-
-  conflicts: {
-    title: 'No longer confirmed',
-    about:
-      'The devices that confirmed these bookings were given up as lost, and other devices confirm bookings now. Please settle these among yourselves.',
-    place: (place: number): string => `, no. ${String(place)}`,
-    had: (who: string, now: string | undefined): string =>
-      `${who} had it. ${now === undefined ? 'Nobody has it now.' : `${now} has it now.`}`,
+  asked: (who: string, isFirst: boolean, when: string | undefined) =>
+    when === undefined
+      ? t('bookings.asked', '{isFirst, select, true {{who} asked first} other {{who} asked}}', {
+          isFirst,
+          who: nameOf(who),
+        })
+      : t(
+          'bookings.askedAt',
+          '{isFirst, select, true {{who} asked first, {when}} other {{who} asked, {when}}}',
+          { isFirst, who: nameOf(who), when },
+        ),
+  moreAsked: (count: number) => t('bookings.moreAsked', '{count} more asked', { count }),
+  mailbox: {
+    quorum: (majority: number, voters: number) =>
+      t(
+        'bookings.mailbox.quorum',
+        'Requests and answers wait on the server. To confirm them, {majority} of those {voters} must still be online at the same time.',
+        { majority, voters },
+      ),
+    alone: t(
+      'bookings.mailbox.alone',
+      'Requests and answers wait on the server, so you don’t have to be online at the same time.',
+    ),
   },
 } as const;

@@ -3,8 +3,8 @@ import { css } from 'lit';
 export const styles = css`
   .deciding {
     margin-top: 8px;
-    padding-left: 12px;
-    border-left: 3px solid var(--line);
+    padding-inline-start: 12px;
+    border-inline-start: 3px solid var(--line);
   }
   .deciding strong {
     color: var(--ink-2);
@@ -20,7 +20,7 @@ export const styles = css`
   .full {
     margin-top: 16px;
     padding: 8px 12px;
-    border-left: 3px solid var(--waiting);
+    border-inline-start: 3px solid var(--waiting);
     font-size: 14px;
     line-height: 20px;
   }
@@ -49,7 +49,7 @@ export const styles = css`
   }
   /* Its picture ends where the lines of the card end. */
   .line ws-menu {
-    margin-right: -8px;
+    margin-inline-end: -8px;
     color: var(--ink-3);
   }
   .title {
@@ -160,7 +160,7 @@ export const styles = css`
   }
   .with {
     flex: 1;
-    text-align: right;
+    text-align: end;
   }
   .wish {
     display: flex;
@@ -191,7 +191,7 @@ export const styles = css`
     padding: 0 10px;
   }
   .wish .quiet:last-child {
-    margin-right: -10px;
+    margin-inline-end: -10px;
   }
   .dot {
     flex: none;
@@ -251,7 +251,7 @@ export const styles = css`
   .conflicts {
     margin-top: 24px;
     padding: 12px 16px;
-    border-left: 3px solid var(--broken);
+    border-inline-start: 3px solid var(--broken);
     background: var(--broken-soft);
     font-size: 14px;
     line-height: 20px;
@@ -262,13 +262,13 @@ export const styles = css`
   }
   .conflicts ul {
     margin-top: 6px;
-    padding-left: 16px;
+    padding-inline-start: 16px;
     list-style: disc;
   }
   .deleted {
     margin-top: 16px;
-    padding-left: 12px;
-    border-left: 3px solid var(--waiting);
+    padding-inline-start: 12px;
+    border-inline-start: 3px solid var(--waiting);
     font-size: 14px;
     line-height: 20px;
   }

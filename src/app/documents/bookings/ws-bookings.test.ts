@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import type { DeviceId, DocumentId } from '../../../base/ids.ts';
-import { closingKey, closingValue } from '../../../bookings/sign-up.ts';
+import { closingKey, closingValue, setMemberReply } from '../../../bookings/sign-up.ts';
 import type { GroupView } from '../../../replica/group/view.ts';
 import { addBookable, addWish, readBookings } from '../../../bookings/booking-sheet.ts';
 import { datedTitle } from '../../../base/time-span.ts';
@@ -14,6 +14,8 @@ import { device } from '../../testing/plain-status.ts';
 import { screenForEach } from '../../testing/screen.ts';
 import { WsMenu } from '../../../ui/ws-menu.ts';
 import { asPaper } from './content.ts';
+import { bookingsTable } from './lists.ts';
+import { csvOf } from '../../../workspace/export/csv.ts';
 
 const sheetId = 'e'.repeat(32) as DocumentId;
 let session: PlainSession;
@@ -422,4 +424,30 @@ test('[BOOK6] [GUEST21] a closed sheet marks a late request, and takes a callerâ
   ).toEqual([expect.stringMatching(/^Saturday 10/)]);
   await userEvent.keyboard('{Control>}z{/Control}');
   await expect.element(page.getByText(/Rowing/)).not.toBeInTheDocument();
+});
+
+test('the CSV has a row for each confirmed booking, and replies stay text', () => {
+  const values = session.valuesOf(sheetId);
+  const sheet = () => readBookings(values.document, sheetId);
+  values.transact(document => void addBookable(document, { title: 'Bus', kind: 'seats', places: 3 }));
+  const bus = sheet().bookables.findIndex(({ title }) => title === 'Bus');
+  for (const [place, who, reply] of [
+    [1, 'Bo', '=1+1'],
+    [2, 'Cy', 'Tea, cake'],
+  ] as const) {
+    const wish = wishOf(device(place), who, place, bus, place);
+    values.transact(document => setMemberReply(document, wish, reply));
+    owns(bus, place, wish);
+    session.group.wishes.set(wish, { type: 'confirmed', place });
+  }
+  wishOf(device(3), 'Di', 3, bus, 3);
+  expect(
+    csvOf(bookingsTable(values.document, sheet(), session.group))
+      .trim()
+      .split(/\r?\n/),
+  ).toEqual([
+    'Date,Start,End,Slot,Person,Answer,Seat',
+    expect.stringMatching(/^,,,Bus,Bo,"?'=1\+1"?,1$/),
+    ',,,Bus,Cy,"Tea, cake",2',
+  ]);
 });

@@ -21,7 +21,7 @@ import { noPlaceList, refusedGuests, type Miss } from './no-place.ts';
 import { holdersOf, joinButton, joinItems, waitersOf, type Standing } from './people-of-line.ts';
 import { notesOn, withReply } from './sign-up.ts';
 import { conflictsOf } from './take-over.ts';
-import { listed, nextWords, noRoomWords, type WishWords } from '../../../ui/booking-words.ts';
+import { nextWords, noRoomWords, type WishWords } from '../../../ui/booking-words.ts';
 import { conflictsIn } from '../../../bookings/conflicts.ts';
 import { GroupController } from './group-controller.ts';
 import {
@@ -68,7 +68,10 @@ import { editItems, takeCalendars } from '../dates/dates.ts';
 import { holdersOfTickets, releaseItems } from './offline-sign-up.ts';
 import { placesOf } from './places.ts';
 import { askSlots } from './add-slots.ts';
-import { shownTitle } from '../dates/local-dates.ts';
+import { shownTitle, fullTitle } from '../dates/local-dates.ts';
+import { seatControls, slotControl, ticketControl } from './place-controls.ts';
+import { wholeListOf } from '../../../ui/format.ts';
+import { nameOf } from '../../../ui/names.ts';
 
 const acts: Readonly<Record<WishWords['actions'][number], (document: Document, wish: string) => void>> = {
   confirm: confirmWish,
@@ -200,10 +203,10 @@ export class WsBookings extends DocumentScreen {
   }
 
   /** What another device has booked: who gives it up signs that. */
-  #release({ title }: Bookable, bookings: readonly Releasable[]): void {
+  #release(bookable: Bookable, bookings: readonly Releasable[]): void {
     const withdraw = (wish: string, release?: Uint8Array): void =>
       this.#edit(document => withdrawWish(document, wish, release));
-    tell(this, 'person-asked', { type: 'release', title, bookings, withdraw });
+    tell(this, 'person-asked', { type: 'release', title: fullTitle(bookable), bookings, withdraw });
   }
 
   // ── What is shown ──────────────────────────────────────────────────────────────────────────────
@@ -248,91 +251,19 @@ export class WsBookings extends DocumentScreen {
           )
         : []),
     ];
-    return html`<ws-menu label=${words.more(bookable.title)} .items=${entries}>${icons.more}</ws-menu>`;
-  }
-
-  #slot(
-    { bookable, owners: [owner], asked, hasRoom }: Line,
-    isAwaited: boolean,
-  ): TemplateResult | typeof nothing {
-    const chosen = this.#selection.placesOf(bookable);
-    const isFree = owner === undefined && asked.length === 0 && hasRoom;
-    if (chosen !== undefined && (isFree || chosen.length > 0)) return this.#selection.checkbox(bookable);
-    if (owner !== undefined) {
-      const { who = words.someone, colour, isMine, isHeld } = owner;
-      return html`<span class="owner"
-        ><ws-avatar name=${who} colour=${colour}></ws-avatar
-        >${isMine ? (isHeld ? words.heldForYou : words.yours) : isHeld ? words.holds(who) : who}</span
-      >`;
-    }
-    // The line below says what became of it.
-    if (asked.length > 0 || isAwaited || isPast(bookable)) return nothing;
-    return html`<button
-      type="button"
-      class="button book"
-      aria-label=${words.bookOne(bookable.title)}
-      ?disabled=${!hasRoom}
-      @click=${() => this.#wish(bookable, 1)}
-    >
-      ${words.book}
-    </button>`;
-  }
-
-  #seats({ bookable, owners, asked, hasRoom }: Line): TemplateResult {
-    const ownerAt = new Map(owners.map(owner => [owner.place, owner]));
-    const wished = new Set(asked);
-    const chosen = this.#selection.placesOf(bookable);
-    return html`<div class="seats" role="group" aria-label=${words.seats(bookable.title)}>
-      ${Array.from({ length: bookable.places }, (_, n) => {
-        const place = n + 1;
-        const by = ownerAt.get(place);
-        const now = by === undefined ? (wished.has(place) ? 'asked' : 'free') : by.isMine ? 'mine' : 'gone';
-        const stands = chosen?.includes(place) === true ? 'chosen' : now;
-        const isEnabled = stands === 'chosen' || (stands === 'free' && hasRoom);
-        const said = stands === 'gone' ? words.seatIs.gone(by?.who ?? words.someone) : words.seatIs[stands];
-        return html`<button
-          type="button"
-          class="seat ${stands}"
-          aria-label="${words.seat(place)}, ${said}"
-          title=${stands === 'gone' ? (by?.who ?? nothing) : nothing}
-          aria-disabled=${isEnabled ? 'false' : 'true'}
-          @click=${() => {
-            if (isEnabled && chosen === undefined) this.#wish(bookable, place);
-            else if (isEnabled) this.#selection.toggle(bookable, place);
-          }}
-        >
-          ${place}
-        </button>`;
-      })}
-    </div>`;
-  }
-
-  #tickets({ bookable, owners, kept, hasRoom }: Line): TemplateResult {
-    const left = Math.max(0, bookable.places - owners.length - kept);
-    return html`<span class="left"
-        >${bookable.places === 1 ? words.free(left, 1) : words.left(left, bookable.places, kept)}</span
-      >
-      <button
-        type="button"
-        class="button book"
-        aria-label=${words.takeOne(bookable.title)}
-        ?disabled=${left + kept === 0 || !hasRoom}
-        @click=${() => this.#take(bookable)}
-      >
-        ${words.take}
-      </button>`;
+    return html`<ws-menu label=${words.more(fullTitle(bookable))} .items=${entries}>${icons.more}</ws-menu>`;
   }
 
   #own(
     bookable: Bookable,
     { name, place, tone, words: said, more, actions, together, forecast }: OwnWish,
   ): TemplateResult {
-    const { title, kind } = bookable;
-    const isSeat = kind === 'seats' && place > 0;
+    const title = fullTitle(bookable);
+    const isSeat = bookable.kind === 'seats' && place > 0;
     return html`<p class="wish ${tone}">
         <span class="dot" aria-hidden="true"></span
         ><span class="words" title=${more ?? nothing}>${isSeat ? `${words.seat(place)}: ` : ''}${said}</span>
-        ${together.length === 0 ? nothing : html`<span class="with">${words.together[tone === 'broken' ? 'neither' : 'with'](listed(together))}</span>`}
+        ${together.length === 0 ? nothing : html`<span class="with">${words.together[tone === 'broken' ? 'neither' : 'with'](wholeListOf(together))}</span>`}
         ${actions.map(action => {
           const does = acts[action];
           const label =
@@ -359,14 +290,15 @@ export class WsBookings extends DocumentScreen {
     const { kind, places } = bookable;
     // Free places go to the waiting list first.
     const isAwaited = standing.waiters.length > 0 && owners.length + standing.waiters.length >= places;
+    const book = (place: number): void => this.#wish(bookable, place);
     const offered = { ...line, hasRoom: line.hasRoom && standing.mayAsk && !isAwaited };
     return html`<li class="bookable" data-key=${bookable.key} tabindex="-1">
       <div class="line">
         ${isRenamed ? this.renameField(bookable.id, words.bookable) : titleOf(bookable)}
         ${line.hasRoom ? nothing : html`<span class="left">${words.full}</span>`}
         ${joinButton(this.editing, line, standing)}
-        ${kind === 'slot' ? this.#slot(offered, isAwaited) : nothing}
-        ${kind === 'tickets' ? this.#tickets(offered) : nothing}
+        ${kind === 'slot' ? slotControl(offered, isAwaited, this.#selection, book) : nothing}
+        ${kind === 'tickets' ? ticketControl(offered, () => this.#take(bookable)) : nothing}
         ${
           kind === 'seats'
             ? html`<span class="left">${words.free(Math.max(0, places - owners.length), places)}</span>`
@@ -374,7 +306,7 @@ export class WsBookings extends DocumentScreen {
         }
         ${this.#menu(line, standing, offered.hasRoom)}
       </div>
-      ${kind === 'seats' ? this.#seats(offered) : nothing} ${holdersOf(line)}
+      ${kind === 'seats' ? seatControls(offered, this.#selection, book) : nothing} ${holdersOf(line)}
       ${traces.map(trace => html`<p class="trace">${trace}</p>`)}
       ${line.others.map(said => html`<p class="others">${said}</p>`)}
       <div aria-live="polite">
@@ -396,10 +328,10 @@ export class WsBookings extends DocumentScreen {
       document,
       bookable ?? { title: this.name },
       partiesOf(wishes, this.group),
-      words.verb,
+      'booked',
       this.viewer,
     ).concat(
-      clashing.length > 0 ? words.clash(listed(clashing)) : [],
+      clashing.length > 0 ? words.clash(wholeListOf(clashing.map(nameOf))) : [],
       over > 0 ? words.overbooked(over) : [],
       bookable ? this.#overlaps(bookable) : [],
       bookable
@@ -413,7 +345,9 @@ export class WsBookings extends DocumentScreen {
       const names = [...wishes.confirmedOf(other, this.group).values()].flatMap(
         name => wishes.whoOf(name) ?? [],
       );
-      return names.length > 0 || this.isOrganising ? words.overlap(shownTitle(other), listed(names)) : [];
+      return names.length > 0 || this.isOrganising
+        ? words.overlap(shownTitle(other), wholeListOf(names.map(nameOf)))
+        : [];
     });
   }
 

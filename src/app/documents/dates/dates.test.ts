@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { datedTitle, decodeSpan, encodeSpan, showSpan, type Dated } from '../../../base/time-span.ts';
+import { datedTitle, decodeSpan, encodeSpan, type Dated } from '../../../base/time-span.ts';
 import { readCalendar, writeCalendar } from './icalendar.ts';
 import { spanAsJson, spanInJson } from './json.ts';
 import { areDates, orderIn, parseDates } from './parse.ts';
 import { expandSeries, weekOf, type Series } from './series.ts';
 import { parseSeries } from './sentence.ts';
+import { showSpan } from './local-dates.ts';
 
 const zone = 'Europe/Berlin';
 const today = '2027-01-01';

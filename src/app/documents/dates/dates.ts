@@ -9,6 +9,7 @@ import { scopesOf, type Scheduled } from './scopes.ts';
 import type { EditRequest } from './edit-dates.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { frameWords } from '../../session/frame-words.ts';
+import { words } from '../editing-words.ts';
 
 const month = '(?:jan|ene|f[eé][bv]|m[aä]r|a[pvb]r|ma[iy]|jui?[nl]|aug|ago|aoû|sep|o[ck]t|nov|d[eéi][cz])';
 const datePattern = new RegExp(
@@ -64,15 +65,15 @@ export function editItems<Item extends Scheduled>(
   const endSeries = () =>
     void load().then(({ deleteFollowing }) => deleteFollowing(editing, item, items), failed);
   return [
-    ...((item.when ?? places) ? [{ label: 'Edit…', run: edit(false) }] : []),
-    { label: 'Rename', run: item.when ? edit(true) : renameText },
+    ...((item.when ?? places) ? [{ label: words.menu.edit, run: edit(false) }] : []),
+    { label: words.menu.rename, run: item.when ? edit(true) : renameText },
     {
-      label: 'Delete',
+      label: words.menu.delete,
       removes: true,
       run: () => void editing.deleteAll([item.id, ...(item.duplicates ?? [])], item.title),
     },
     ...(scopesOf(item, items).length > 1
-      ? [{ label: 'Remove this and following…', removes: true, run: endSeries }]
+      ? [{ label: words.menu.endSeries, removes: true, run: endSeries }]
       : []),
   ];
 }

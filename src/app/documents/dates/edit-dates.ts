@@ -1,7 +1,6 @@
 /** The dialogs that correct or delete one dated item, or it and those that follow it. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { askFor, ask } from '../../../ui/ask.ts';
-import { countOf } from '../../../ui/quantities.ts';
 import {
   datedTitle,
   encodeSpan,
@@ -15,7 +14,7 @@ import type { Editing } from '../editing.ts';
 import { scopesOf, type Scheduled } from './scopes.ts';
 import { DateError, movedAlike, spanOver } from './series.ts';
 import { words as all } from './words.ts';
-import { shownTitle } from './local-dates.ts';
+import { shownTitle, fullTitle } from './local-dates.ts';
 
 const words = all.edit;
 
@@ -108,7 +107,7 @@ export async function editItem<Item extends Scheduled>({
       const moved = one.when && { ...(span ? movedAlike(one.when, when, span) : one.when), label };
       const title = moved ? datedTitle(moved) : label;
       if (moved && title !== one.title && taken.has(identityOf(moved)))
-        throw new DateError(words.taken(title));
+        throw new DateError(words.taken(fullTitle({ title, when: moved })));
       const refusal = count === undefined ? undefined : places?.refusal(one, count);
       if (refusal !== undefined) throw new DateError(refusal);
       return { before: one, after: { ...one, title, when: moved }, count };
@@ -133,7 +132,7 @@ export async function editItem<Item extends Scheduled>({
       const to = form.get('to') as string;
       const isOvernight = form.get('endDay') === '' && to > '00:00' && to <= (form.get('from') as string);
       return [
-        ...changes.slice(0, 1).map(({ after }) => after.title),
+        ...changes.slice(0, 1).map(({ after }) => fullTitle(after)),
         ...(isOvernight ? [all.overnight] : []),
         ...overlapsOf(changes).slice(0, 1),
       ];
@@ -154,7 +153,7 @@ export async function editItem<Item extends Scheduled>({
         value=${times?.[name] ?? ''}
     /></label>`;
   const form = await askFor(
-    { ...words.question, text: item.title },
+    { ...words.question, text: fullTitle(item) },
     html`<label class="whole"
         >${nameLabel}<input name="name" ?required=${!when} value=${when?.label ?? item.title}
       /></label>
@@ -199,13 +198,16 @@ export async function deleteFollowing(
 ): Promise<void> {
   const scopes = scopesOf(item, items).slice(1);
   const form = await askFor(
-    { ...words.delete, text: scopes.length === 1 ? `${item.title}. ${scopes[0]?.label ?? ''}` : item.title },
+    {
+      ...words.delete,
+      text: scopes.length === 1 ? `${fullTitle(item)}. ${scopes[0]?.label ?? ''}` : fullTitle(item),
+    },
     html`${scopeField(scopes)}`,
   );
   if (form === undefined) return;
   const chosen = scopes[Number(form.get('scope'))]?.items ?? [];
   await editing.deleteAll(
     chosen.flatMap(({ id, duplicates = [] }) => [id, ...duplicates]),
-    countOf(chosen.length, 'date'),
+    all.count(chosen.length),
   );
 }

@@ -9,6 +9,8 @@ import { words } from './words.ts';
 import { CalendarZones } from './calendar-zones.ts';
 import { occurrencesOf } from './recurrence.ts';
 import type { Reading } from './parse.ts';
+import { nameWords } from '../../../ui/name-words.ts';
+import { inQuotes } from '../../../ui/quote-words.ts';
 
 export interface CalendarEvent extends TimeSpan {
   /** The same in every file, so that a calendar updates the event instead of adding it again. */
@@ -93,13 +95,16 @@ export function readCalendar(source: string, zone: string, firstDay: string, las
       read();
     } catch (error) {
       remarks.push(
-        words.leftOut(`“${name}”. ${error instanceof DateError ? error.message : words.errors.damagedEvent}`),
+        words.leftOut(
+          `${inQuotes(name)}. ${error instanceof DateError ? error.message : words.errors.damagedEvent}`,
+        ),
       );
     }
   };
   const series = new Map<unknown, { name: string; events: ICAL.Component[] }>();
   for (const block of blocksOf(text, 'VEVENT')) {
-    const name = cleanTitle(/^SUMMARY[^:\n]*:(.*)/im.exec(block)?.[1]?.replaceAll('\\', '')) || 'Untitled';
+    const name =
+      cleanTitle(/^SUMMARY[^:\n]*:(.*)/im.exec(block)?.[1]?.replaceAll('\\', '')) || nameWords.untitled;
     attempt(name, () => {
       const event = eventOf(block);
       const uid = event.getFirstPropertyValue('uid') ?? event;

@@ -1,45 +1,77 @@
-/** Dates in the browser's language. Stored titles stay English, so that every device writes the same one. */
+/** Dates in the page's locale. Stored titles stay English, so that every device writes the same one. */
 import {
-  showSpan,
+  cityOf,
+  datedTitle,
   wallTime,
   type Dated,
-  type ShownSpan,
   type TimeSpan,
   viewerZone,
 } from '../../../base/time-span.ts';
-import { pageLanguage } from '../../../ui/language.ts';
+import { spanWords } from '../../../ui/span-words.ts';
+import { showsStoredForm, dayText, clockText, withLocalDates } from '../../../ui/wall-dates.ts';
+import { nameWords } from '../../../ui/name-words.ts';
 
-const formats = new Map<string, Intl.DateTimeFormat>();
-const wholeDay = { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' } as const;
-
-/** `date`: as `2027-01-02`. */
-export function dayText(date: string, parts?: Intl.DateTimeFormatOptions): string {
-  const language = pageLanguage().locale;
-  if (parts === undefined && language === 'en-GB') return wallTime(Date.parse(date), 'UTC').day;
-  const key = JSON.stringify([language, parts]);
-  const format =
-    formats.get(key) ??
-    new Intl.DateTimeFormat(language, { ...(parts ?? wholeDay), calendar: 'gregory', timeZone: 'UTC' });
-  formats.set(key, format);
-  return format.format(Date.parse(date));
+export interface ShownSpan {
+  /** `2027-01-02` */
+  readonly date: string;
+  /** `Sat 2 Jan 2027` */
+  readonly day: string;
+  /** `09:00–10:00`, `All day`. */
+  readonly hours: string;
+  /** `hours`, without an end on the same day. */
+  readonly brief: string;
+  /** `15:00 in Berlin`, if the clocks there show another time; otherwise empty. */
+  readonly elsewhere: string;
 }
 
-export const localSpan = (span: TimeSpan, zone: string): ShownSpan =>
-  showSpan(span, zone, ({ date }) => dayText(date));
+function timeElsewhere({ startMs, zone }: TimeSpan, viewer: string): string {
+  if (zone === viewer) return '';
+  const here = wallTime(startMs, viewer);
+  const there = wallTime(startMs, zone);
+  if (there.date === here.date && there.time === here.time) return '';
+  const weekday = there.date === here.date ? '' : `${dayText(there.date, { weekday: 'short' })} `;
+  return spanWords.inCity(weekday + clockText(there.time), cityOf(zone));
+}
+
+/** The span as someone in `viewer`'s zone reads it. */
+export function showSpan(span: TimeSpan, viewer: string): ShownSpan {
+  const { startMs, endMs, zone, isAllDay } = span;
+  const where = isAllDay ? zone : viewer;
+  const { date, time } = wallTime(startMs, where);
+  const day = dayText(date);
+  const last = wallTime(Math.max(startMs, endMs - 1), where);
+  const isOneDay = last.date === date;
+  if (isAllDay) {
+    const hours = isOneDay ? spanWords.allDay() : spanWords.until(dayText(last.date));
+    return { date, day, hours, brief: hours, elsewhere: '' };
+  }
+  const end = wallTime(endMs, where);
+  const from = clockText(time);
+  const to = clockText(end.time);
+  const hours = isOneDay ? `${from}–${to}` : spanWords.fromTo(from, `${dayText(end.date)}, ${to}`);
+  return { date, day, hours, brief: isOneDay ? from : hours, elsewhere: timeElsewhere(span, viewer) };
+}
 
 /** Name, day and hours in one line. */
 export function localTitle(when: Dated, zone = when.zone): string {
-  const { day, hours } = localSpan(when, zone);
+  const { day, hours } = showSpan(when, zone);
   return [when.label, day, hours].filter(Boolean).join(', ');
 }
 
 const ownZone = viewerZone();
 
-/** An item as this person's screen shows it. */
-export const shownTitle = ({
-  title,
-  when,
-}: {
+interface Titled {
   readonly title: string;
   readonly when?: Dated | undefined;
-}): string => (when ? localTitle(when, ownZone) : title || 'Untitled');
+}
+
+/** An item as this person's screen shows it. */
+export const shownTitle = ({ title, when }: Titled): string =>
+  when ? localTitle(when, ownZone) : title || nameWords.untitled;
+
+/** An item in the zone that it was planned in, with that zone's city. Empty if it has no title. */
+export const fullTitle = ({ title, when }: Titled): string =>
+  when === undefined || showsStoredForm() ? title : withLocalDates(datedTitle(when));
+
+/** The same for a title that was recorded without its `when`, with a placeholder if it is empty. */
+export const recordedTitle = (title: string): string => withLocalDates(title) || nameWords.untitled;

@@ -11,6 +11,7 @@ import { monthNames, type Dated } from '../../../base/time-span.ts';
 import { hoursIn, readHours, type HalfDay, type Hours } from './hours.ts';
 import { DateError, datesMax, spanOver } from './series.ts';
 import { words } from './words.ts';
+import { weekdayName } from '../../../ui/wall-dates.ts';
 
 /** Which of the two numbers in `3/4` is the day. */
 export type DateOrder = 'day-first' | 'month-first';
@@ -203,7 +204,7 @@ export function parseDates(
     if (days === undefined) throw new DateError(words.errors.noSuchDate(line));
     const { first, last, rest, weekday = first.dayOfWeek } = days;
     if (weekday !== first.dayOfWeek)
-      throw new DateError(words.errors.otherWeekday(line, words.weekdays[first.dayOfWeek - 1] ?? ''));
+      throw new DateError(words.errors.otherWeekday(line, weekdayName(first.dayOfWeek)));
     const number = doubtfulNumberIn(line, tidy(rest));
     if (number !== undefined) doubtful.add(number);
     const hours = readHours(start, half);

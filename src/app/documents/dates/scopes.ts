@@ -1,8 +1,8 @@
 /** A series is not stored. It is the later items of the same name, so it also holds for imported and older dates. */
 import type { OpId } from '../../../crdt/context.ts';
-import { countOf } from '../../../ui/quantities.ts';
 import { wallTime, type Dated } from '../../../base/time-span.ts';
-import { dayText } from './local-dates.ts';
+import { words } from './scope-words.ts';
+import { dayText, clockText } from '../../../ui/wall-dates.ts';
 
 export interface Scheduled {
   readonly id: OpId;
@@ -17,7 +17,7 @@ export function scopesOf<Item extends Scheduled>(
   all: readonly Item[],
 ): { label: string; items: Item[] }[] {
   const { when } = item;
-  const scopes = [{ label: 'Only this date', items: [item] }];
+  const scopes = [{ label: words.one, items: [item] }];
   if (when === undefined) return scopes;
   const wallOf = (one: Item) => wallTime(one.when?.startMs ?? 0, when.zone);
   const { date, day, time } = wallOf(item);
@@ -28,16 +28,13 @@ export function scopesOf<Item extends Scheduled>(
       one.when.startMs > when.startMs,
   );
   const timed = named.filter(one => wallOf(one).time === time);
-  const at = when.isAllDay ? '' : ` at ${time}`;
+  const at = when.isAllDay ? '' : clockText(time);
+  const weekly = timed.filter(one => wallOf(one).day.startsWith(day.slice(0, 3)));
   for (const [label, later] of [
-    [
-      `This and every following ${dayText(date, { weekday: 'long' })}${at}`,
-      timed.filter(one => wallOf(one).day.startsWith(day.slice(0, 3))),
-    ],
-    [`This and all following${at}`, timed],
-    [`This and all following${when.label && ` of ${when.label}`}, at any time`, named],
+    [words.weekly(dayText(date, { weekday: 'long' }), at, weekly.length + 1), weekly],
+    [words.following(at, timed.length + 1), timed],
+    [words.anyTime(when.label, named.length + 1), named],
   ] as const)
-    if (later.length >= (scopes.at(-1)?.items.length ?? 0))
-      scopes.push({ label: `${label} (${countOf(later.length + 1, 'date')})`, items: [item, ...later] });
+    if (later.length >= (scopes.at(-1)?.items.length ?? 0)) scopes.push({ label, items: [item, ...later] });
   return scopes;
 }

@@ -3,12 +3,12 @@ import { Temporal } from 'temporal-polyfill';
 import { hoursIn, readHours, type HalfDay, type Hours } from './hours.ts';
 import { daysIn, normalised, orderIn, tidy } from './parse.ts';
 import type { Series } from './series.ts';
-import { words } from './words.ts';
 
-const weekday = `\\b(?:${words.weekdays.map(name => `${name}|${name.slice(0, 3)}`).join('|')}|tues|thur)s?\\b`;
+const weekdayNames = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];
+const weekday = `\\b(?:${weekdayNames.map(name => `${name}|${name.slice(0, 3)}`).join('|')}|tues|thur)s?\\b`;
 const through = ' ?(?:-|to|through|till|until) ?';
 const numberOf = (name: string): number =>
-  words.weekdays.findIndex(one => one.toLowerCase().startsWith(name.slice(0, 3).toLowerCase())) + 1;
+  weekdayNames.findIndex(one => one.toLowerCase().startsWith(name.slice(0, 3).toLowerCase())) + 1;
 const ordinals = ['first', 'second', 'third', 'fourth'];
 const nthWeekday = `((?:last|${ordinals.join('|')}|1st|2nd|3rd|4th) ${weekday})`;
 /** Other ways to say "every second Wednesday of the month". */

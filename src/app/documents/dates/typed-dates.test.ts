@@ -1,6 +1,5 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { datedTitle, wallTime } from '../../../base/time-span.ts';
-import { dayText } from './local-dates.ts';
 import { parseDates } from './parse.ts';
 import { parseSeries } from './sentence.ts';
 import { expandSeries } from './series.ts';
@@ -68,13 +67,6 @@ test.each([
   const series = parseSeries(sentence, today)!;
   const found = expandSeries({ ...series, zone }).map(({ startMs }) => wallTime(startMs, zone).date.slice(5));
   expect([found.join(' '), series.ignored]).toEqual([days, '']);
-});
-
-test('a day is shown in the browser’s language, and stored in English', ({ onTestFinished }) => {
-  vi.stubGlobal('navigator', { language: 'de-DE' });
-  onTestFinished(() => void vi.unstubAllGlobals());
-  expect(dayText('2027-03-02')).toMatch(/^Di.* 2\. März 2027$/);
-  expect(read('2. März').dates.map(datedTitle)).toEqual(['Tue 2 Mar 2027']);
 });
 
 test.each(['3 April 9-12 and 14-17', '3 April 9:30–12 & 2pm–5pm'])('“%s” is refused as two times', line => {

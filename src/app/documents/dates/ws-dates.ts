@@ -2,40 +2,27 @@
  * The dialog that makes dates for a sheet or a poll: from a form, which a sentence may have filled in,
  * from a pasted list, or from a calendar file. It shows the result before anything is added.
  */
-import { LitElement, css, html, nothing, type TemplateResult, type PropertyValues } from 'lit';
+import { LitElement, html, nothing, type TemplateResult, type PropertyValues } from 'lit';
 import { customElement, query, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import { showModal } from '../../../ui/back.ts';
 import { base } from '../../../ui/base.styles.ts';
 import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { formStyles } from '../../../ui/form.styles.ts';
-import {
-  monthNames,
-  viewerZone,
-  type Dated,
-  identityOf,
-  overlapsAmong,
-  wallTime,
-} from '../../../base/time-span.ts';
-import { cleanTitle } from '../../../base/values.ts';
+import { viewerZone, type Dated, identityOf, overlapsAmong, wallTime } from '../../../base/time-span.ts';
 import { areDates, orderIn, parseDates, type Reading, type DateOrder } from './parse.ts';
-import {
-  DateError,
-  datesMax,
-  expandSeries,
-  todayIn,
-  weekOf,
-  type Series,
-  repeats as allRepeats,
-  spanOver,
-} from './series.ts';
+import { DateError, todayIn, weekOf, repeats as allRepeats } from './series.ts';
 import { words } from './words.ts';
 import { parseSeries, type Sentence } from './sentence.ts';
 import type { HalfDay } from './hours.ts';
-import { dayText, localTitle } from './local-dates.ts';
+import { localTitle } from './local-dates.ts';
 import { keyed } from 'lit/directives/keyed.js';
 import './ws-month.ts';
-import { listOf } from '../../../ui/format.ts';
+import { listOf, formatDate } from '../../../ui/format.ts';
+import { datesOf, type Form } from './form-dates.ts';
+import { styles } from './ws-dates.styles.ts';
+import { dayText, weekdayName } from '../../../ui/wall-dates.ts';
+import { inQuotes } from '../../../ui/quote-words.ts';
 
 /** With neither, the dialog begins with an empty form. */
 export interface DatesInput {
@@ -56,8 +43,6 @@ export interface DatesRequest extends DatesInput {
 /** `text`: the lines are no dates, or the person wants them as they are. Undefined: cancelled. */
 export type DatesAnswer = { readonly dates: readonly Dated[]; readonly places: number } | 'text' | undefined;
 
-type Form = Series & { readonly label: string; readonly places: number; readonly endDay: string };
-
 const dayMs = 86_400_000;
 /** An ambiguous time before this one has no likelier half of the day. */
 const morningFrom = '08:00';
@@ -65,44 +50,7 @@ const fileBytesMax = 5_000_000;
 
 @customElement('ws-dates')
 class WsDates extends LitElement {
-  static override styles = [
-    base,
-    dialogStyles,
-    formStyles,
-    css`
-      .preview {
-        margin-top: 16px;
-        padding: 8px 12px;
-        border-radius: var(--radius);
-        background: var(--shade);
-        font-size: 14px;
-        overflow-wrap: anywhere;
-      }
-      .skipped {
-        max-height: 180px;
-        overflow-y: auto;
-      }
-      summary {
-        padding: 8px 0;
-        font-size: 14px;
-        cursor: pointer;
-      }
-      .fields > label:has(select, [type='date']) {
-        flex-basis: 150px;
-      }
-      .fields > .names {
-        flex-basis: 100%;
-      }
-      .warning {
-        margin-top: 8px;
-        padding-left: 10px;
-        border-left: 3px solid var(--waiting);
-      }
-      .choices .quiet {
-        margin: 0 auto 0 -14px;
-      }
-    `,
-  ];
+  static override styles = [base, dialogStyles, formStyles, styles];
 
   request: DatesRequest = {};
   answered: (answer: DatesAnswer) => void = () => undefined;
@@ -137,7 +85,12 @@ class WsDates extends LitElement {
       return;
     try {
       this.#reading = this.source?.(this.form) ?? {
-        dates: this.#dates(),
+        dates: datesOf(this.form, {
+          repeats: this.repeats,
+          picked: this.request.hasMonth ? this.picked : undefined,
+          joinsDays: this.joinsDays,
+          hasNames: this.request.places !== undefined,
+        }),
         remarks: [
           ...(this.sentence?.ignored ? [words.ignored(this.sentence.ignored)] : []),
           ...(this.form.to > '00:00' && this.form.to <= this.form.from ? [words.overnight] : []),
@@ -150,16 +103,6 @@ class WsDates extends LitElement {
     }
   }
 
-  /** A sheet gets the same times for each name. */
-  #dates(): Dated[] {
-    const { label, minutes } = this.form;
-    if (!Number.isInteger(minutes) || minutes < 0 || minutes > 1440) throw new DateError(words.errors.length);
-    const names = this.request.places ? namesIn(label) : [label];
-    const spans = this.#spans();
-    if (spans.length * names.length > datesMax) throw new DateError(words.errors.tooMany(datesMax));
-    return spans.flatMap(span => names.map(name => ({ ...span, label: name })));
-  }
-
   #names(): TemplateResult {
     return html`<label class="names"
       >${words.names}<textarea
@@ -169,27 +112,6 @@ class WsDates extends LitElement {
         @input=${(event: Event) => this.#set({ label: valueOf(event) })}
       ></textarea>
     </label>`;
-  }
-
-  #spans(): ReturnType<typeof expandSeries> {
-    const { form } = this;
-    if (this.repeats && form.repeat !== 'monthly' && form.weekdays.length === 0)
-      throw new DateError(words.errors.noWeekdays);
-    if (this.repeats) return expandSeries(form);
-    const runs: [string, string][] = this.request.hasMonth
-      ? []
-      : [[form.firstDay, form.endDay || form.firstDay]];
-    for (const day of this.picked.toSorted()) {
-      const run = runs.at(-1);
-      if (this.joinsDays && run && Date.parse(day) - Date.parse(run[1]) === dayMs) run[1] = day;
-      else runs.push([day, day]);
-    }
-    if (runs.length === 0) throw new DateError(words.errors.pick);
-    return runs.flatMap(([firstDay, lastDay]) =>
-      firstDay === lastDay
-        ? expandSeries({ ...form, firstDay, lastDay, repeat: 'weekly', weekdays: [] })
-        : spanOver(firstDay, lastDay, form),
-    );
   }
 
   /** What would be added, and what there is to say about it. */
@@ -304,8 +226,7 @@ class WsDates extends LitElement {
   #howOften(): TemplateResult {
     const day = Number(this.form.firstDay.slice(-2)) || 1;
     const names = words.repeats(
-      words.ordinals[Math.ceil(day / 7) - 1] ?? '',
-      listOf(words.weekdays.filter((_, at) => this.form.weekdays.includes(at + 1))),
+      listOf([...new Set(this.form.weekdays)].sort((a, b) => a - b).map(weekdayName)),
       day,
     );
     return html`<label
@@ -357,7 +278,7 @@ class WsDates extends LitElement {
       this.#set({ from, to });
     };
     return html`<fieldset>
-      <legend>${words.whichOrder(`“${hours.text}”`)}</legend>
+      <legend>${words.whichOrder(inQuotes(hours.text))}</legend>
       ${(['am', 'pm'] as const).map(half => tick('radio', words.halves[half], half === chosen, () => choose(half), 'half'))}
     </fieldset>`;
   }
@@ -371,7 +292,7 @@ class WsDates extends LitElement {
     const choice = (order: DateOrder, day: number, month: number) =>
       tick(
         'radio',
-        `${String(day)} ${monthNames[month - 1] ?? ''}`,
+        formatDate(new Date(2000, month - 1, day), { day: 'numeric', month: 'long' }),
         this.order === order,
         () => (this.order = order),
       );
@@ -457,15 +378,6 @@ class WsDates extends LitElement {
 }
 
 const valueOf = ({ currentTarget }: Event): string => (currentTarget as HTMLInputElement).value;
-
-/** One a line. A single line is divided at its commas. */
-function namesIn(text: string): string[] {
-  const names = text
-    .split(text.includes('\n') ? '\n' : /[,;،、，]/)
-    .map(cleanTitle)
-    .filter(Boolean);
-  return names.length === 0 ? [''] : [...new Set(names)];
-}
 
 const weekdayOf = (day: string): number => weekOf(day).indexOf(day) + 1;
 const toggled = <T>(all: readonly T[], one: T): T[] =>

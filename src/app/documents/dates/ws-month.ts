@@ -3,9 +3,9 @@ import { LitElement, css, html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { Temporal } from 'temporal-polyfill';
 import { base } from '../../../ui/base.styles.ts';
-import { dayText } from './local-dates.ts';
 import { weekOf } from './series.ts';
 import { words } from './words.ts';
+import { dayText } from '../../../ui/wall-dates.ts';
 
 const steps: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -7, ArrowDown: 7 };
 

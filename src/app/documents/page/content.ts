@@ -4,6 +4,7 @@ import { exportedMarkdown } from '../../../space/pages/shown-markdown.ts';
 import { pageViewOf } from '../../../workspace/text/shown-text.ts';
 import { type Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
+import { copyMark } from './words.ts';
 
 export function begin(): void {
   // With a caret, and nothing else.
@@ -13,7 +14,7 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): v
   const text = exportedMarkdown(session, from);
   const line = /\S[^\n]*/.exec(text);
   const end = line === null ? 0 : line.index + line[0].trimEnd().length;
-  const insert = end === 0 ? text : `${text.slice(0, end)} (copy)${text.slice(end)}`;
+  const insert = end === 0 ? text : `${text.slice(0, end)} ${copyMark}${text.slice(end)}`;
   if (insert !== '') session.pageOf(to).edit([{ from: 0, to: 0, insert }]);
 }
 export const asMarkdown = exportedMarkdown;

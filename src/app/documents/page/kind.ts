@@ -1,13 +1,11 @@
 import type { Kind } from '../kind.ts';
+import { kindWords } from '../kind-words.ts';
 
 export const page = {
   place: 1,
-  name: 'Page',
-  command: 'New page',
-  also: 'create document',
+  ...kindWords.page,
   icon: 'page',
-  untitled: 'Untitled',
-  item: 'line',
+  storedUntitled: 'Untitled',
   hasRows: false,
   content: () => import('./content.ts'),
   screen: undefined,

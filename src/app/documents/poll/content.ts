@@ -9,9 +9,11 @@ import { spanAsJson } from '../dates/json.ts';
 import { readResult, answerFacts } from '../../../workspace/model/date-poll.ts';
 import { pollAsMarkdown, pollTables, pollAsGrid } from '../../../workspace/export/poll-export.ts';
 import { answerFields, searchable } from '../../../workspace/model/fields.ts';
-import { shownTitle } from '../dates/local-dates.ts';
+import { shownTitle, fullTitle } from '../dates/local-dates.ts';
 import type { Upcoming } from '../kind.ts';
 import { words } from './words.ts';
+import { fieldWords } from '../field-words.ts';
+import { shownCell, shownFields } from '../shown-fields.ts';
 
 export { items } from './items.ts';
 
@@ -63,13 +65,20 @@ export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
   const parts = poll.answers.map(answer => ({
     key: answer.key,
     from: 0,
-    text: [answer.title, ...searchable(answerFields, answerFacts(poll, answer))].join(' · '),
+    text: [fullTitle(answer), ...searchable(shownFields(answerFields), answerFacts(poll, answer))].join(
+      ' · ',
+    ),
   }));
   return poll.description === '' ? parts : [{ key: '', from: 0, text: poll.description }, ...parts];
 }
 
 export const asPaper = (session: SpaceSession, documentId: DocumentId, title: string): string =>
-  pollAsGrid(title, pollOf(session, documentId), shownTitle);
+  pollAsGrid(title, pollOf(session, documentId), {
+    ...words.paper,
+    titleOf: shownTitle,
+    label: fieldWords.label,
+    cell: shownCell,
+  });
 
 /** The poll while it lacks this person's answer, and then its chosen date. */
 export function upcoming(session: SpaceSession, documentId: DocumentId): Upcoming[] {

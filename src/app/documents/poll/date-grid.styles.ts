@@ -51,12 +51,12 @@ export const gridStyles = css`
   }
   tr > th:first-child {
     position: sticky;
-    left: 0;
+    inset-inline-start: 0;
     width: 100%;
     min-width: 136px;
-    padding-left: 12px;
+    padding-inline-start: 12px;
     background: var(--sheet);
-    text-align: left;
+    text-align: start;
     overflow-wrap: anywhere;
   }
   th small {

@@ -12,7 +12,8 @@ import {
 } from '../../../workspace/model/date-poll.ts';
 import type { Answer } from '../../../workspace/model/poll.ts';
 import { words } from './words.ts';
-import { localSpan, shownTitle } from '../dates/local-dates.ts';
+import { showSpan, shownTitle } from '../dates/local-dates.ts';
+import { nameOf } from '../../../ui/names.ts';
 
 export interface Grid {
   readonly answers: readonly Answer[];
@@ -31,7 +32,7 @@ const zone = viewerZone();
 
 function headOf({ when, title }: Answer): TemplateResult {
   if (when === undefined) return html`${title || words.untitled}`;
-  const { day, hours, elsewhere } = localSpan(when, zone);
+  const { day, hours, elsewhere } = showSpan(when, zone);
   return html`${day} <small>${[hours, when.label].filter(Boolean).join(' · ')}</small>
     <small>${elsewhere}</small>`;
 }
@@ -76,7 +77,7 @@ export function dateGrid({ answers, people, own, reply, renamed, menu, traces }:
           <tr>
             <th scope="col">${words.dates.date}</th>
             ${reply && html`<th scope="col">${words.dates.you}</th>`}
-            ${others.map(({ name }) => html`<th scope="col" class="person" title=${name}><span>${name}</span></th>`)}
+            ${others.map(({ name }) => html`<th scope="col" class="person" title=${nameOf(name)}><span>${nameOf(name)}</span></th>`)}
             <td></td>
           </tr>
         </thead>

@@ -15,6 +15,7 @@ import {
   type Reply,
 } from '../../../workspace/model/date-poll.ts';
 import { addAnswer, readPoll, setSeveral, vote } from '../../../workspace/model/poll.ts';
+import { declinesAll } from './outcome.ts';
 
 const pollId = 'd'.repeat(32) as DocumentId;
 const directory = new Directory();
@@ -79,4 +80,12 @@ test('a reply that races with closing counts, and the poll says that it came lat
   expect(readClosing(document, people(), directory)).toEqual({ by: 'Ana', late: ['Bo'] });
   apply(ana, reopen!);
   expect(readClosing(document, people(), directory)).toBeUndefined();
+});
+
+test('"None of these" leaves out a person who can come if need be', () => {
+  const { ana, bo, meet, say, people } = poll();
+  say(ana, 'no', 'maybe', 'no');
+  say(bo, 'no', 'no', 'no');
+  meet();
+  expect(people().filter(declinesAll)).toMatchObject([{ deviceId: bo.deviceId }]);
 });

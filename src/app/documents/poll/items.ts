@@ -5,19 +5,22 @@ import type { SpaceSession } from '../../session/space-session.ts';
 import type { Party } from '../../../workspace/model/agreed.ts';
 import type { Items } from '../kind.ts';
 import { pollTree } from '../../../workspace/model/poll.ts';
-import { words } from './words.ts';
 import { partiesOf, readRespondents, readResult, answerFacts } from '../../../workspace/model/date-poll.ts';
-import { answerFields, describe } from '../../../workspace/model/fields.ts';
+import { answerFields } from '../../../workspace/model/fields.ts';
+import { describeShown } from '../shown-fields.ts';
 
 const parties = (session: SpaceSession, documentId: DocumentId, key: string | undefined): Party[] =>
   partiesOf(readRespondents(session.valuesOf(documentId).document, directoryOf(session)), key);
 
 export const items: Items = {
   tree: pollTree,
-  agreed: { verb: words.verb, parties },
+  agreed: { verb: 'voted for', parties },
   contents(session, documentId, node) {
     const [{ document }, key] = [session.valuesOf(documentId), keyOf(node)];
     const count = document.map('counts').counter(key).value;
-    return describe(answerFields, answerFacts(readResult(document, directoryOf(session)), { key, count }));
+    return describeShown(
+      answerFields,
+      answerFacts(readResult(document, directoryOf(session)), { key, count }),
+    );
   },
 };

@@ -1,13 +1,11 @@
 import type { Kind } from '../kind.ts';
+import { kindWords } from '../kind-words.ts';
 
 export const poll = {
   place: 3,
-  name: 'Poll',
-  command: 'New poll',
-  also: 'create vote tally',
+  ...kindWords.poll,
   icon: 'poll',
-  untitled: 'Untitled poll',
-  item: 'answer',
+  storedUntitled: 'Untitled poll',
   hasRows: true,
   content: () => import('./content.ts'),
   screen: () => import('./screen.ts'),

@@ -9,6 +9,7 @@ import type { Closing, Respondent } from '../../../workspace/model/date-poll.ts'
 import type { Answer } from '../../../workspace/model/poll.ts';
 import { words } from './words.ts';
 import { shownTitle } from '../dates/local-dates.ts';
+import { nameOf } from '../../../ui/names.ts';
 
 /** None for an answer that is only text. */
 export function dateItems(host: HTMLElement, editing: Editing, { when, key }: Answer): MenuItem[] {
@@ -39,7 +40,7 @@ export function closedPanel(
   choose: ((answer: Answer) => MenuItem) | undefined,
 ): TemplateResult {
   return html`<section class="closed" aria-label=${words.closing.result}>
-    <p>${words.closing.closedBy(by)} ${late.length === 0 ? nothing : words.closing.late(late)}</p>
+    <p>${words.closing.closedBy(by)} ${late.length === 0 ? nothing : words.closing.late(late.map(nameOf))}</p>
     ${best.length > 1 ? html`<p>${words.closing.tie}</p>` : nothing}
     ${best.slice(0, bestShown).map(
       answer =>
@@ -72,3 +73,7 @@ export function missingLine(
   if (people.length === 0 || missing.length === 0 || session.isReader) return nothing;
   return html`<p class="missing">${words.missing(missing.map(({ name }) => name))}</p>`;
 }
+
+/** Their answer is "None of these". */
+export const declinesAll = ({ replies }: Respondent): boolean =>
+  [...replies.values()].every(reply => reply === 'no');

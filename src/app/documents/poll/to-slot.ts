@@ -14,6 +14,7 @@ import { kinds } from '../by-kind.ts';
 import { addDocument, readCatalogue, restoreDocument } from '../../../workspace/model/catalogue.ts';
 import { editingOf, type Editing } from '../editing.ts';
 import { words } from './words.ts';
+import { withLocalDates } from '../../../ui/wall-dates.ts';
 
 export async function makeSlot(poll: Editing, when: Dated): Promise<void> {
   const { session } = poll;
@@ -23,7 +24,7 @@ export async function makeSlot(poll: Editing, when: Dated): Promise<void> {
   const newId = toHex(nobleCrypto.sha256(utf8(`sheet of ${poll.documentId}`)).subarray(0, 16)) as DocumentId;
   const isListed = (list: typeof documents): boolean => list.some(({ documentId }) => documentId === newId);
   const form = await askFor(
-    { ...words.toSlot.question, text: spanText(when) },
+    { ...words.toSlot.question, text: withLocalDates(spanText(when)) },
     html`<label
         >${words.toSlot.sheet}<select name="sheet">
           ${sheets.map(({ documentId, title }) => html`<option value=${documentId}>${title || kinds.bookings.untitled}</option>`)}

@@ -1,106 +1,158 @@
 /** What a poll says. */
-import { countOf } from '../../../ui/quantities.ts';
-import { listOf } from '../../../ui/format.ts';
-import { replyNames } from '../../../workspace/model/date-poll.ts';
+import { listOf, wholeListOf } from '../../../ui/format.ts';
+import { t } from '../../../ui/messages.ts';
+import { nameOf } from '../../../ui/names.ts';
+import { withLocalDates } from '../../../ui/wall-dates.ts';
 
 export const words = {
-  pollName: 'Name of the poll',
-  placeholder: 'Ask a question',
-  untitled: 'Untitled',
-  byVotes: 'One vote each. You can change yours.',
-  byVotesSeveral: 'Choose as many as you like. You can change your votes.',
-  byTally: 'Everyone can count up and down. Every tap counts.',
-  answer: 'Answer',
-  addAnswer: 'Add an answer',
-  addFirst: 'Add the first answer',
-  more: (title: string): string => `${title}: more`,
+  pollName: t('poll.pollName', 'Name of the poll'),
+  placeholder: t('poll.placeholder', 'Ask a question'),
+  untitled: t('poll.untitled', 'Untitled'),
+  byVotes: t('poll.byVotes', 'One vote each. You can change yours.'),
+  byVotesSeveral: t('poll.byVotesSeveral', 'Choose as many as you like. You can change your votes.'),
+  byTally: t('poll.byTally', 'Everyone can count up and down. Every tap counts.'),
+  answer: t('poll.answer', 'Answer'),
+  addAnswer: t('poll.addAnswer', 'Add an answer'),
+  addFirst: t('poll.addFirst', 'Add the first answer'),
+  more: (title: string): string => t('poll.more', '{title}: more', { title }),
 
-  answerWith: (title: string, votes: number, names: string): string =>
-    `${title}, ${countOf(votes, 'vote')}${names === '' ? '' : `: ${names}`}`,
-  less: (title: string): string => `One less: ${title}`,
-  oneMore: (title: string): string => `One more: ${title}`,
-  votes: (count: number): string => countOf(count, 'vote'),
-  people: (count: number): string =>
-    count === 0 ? 'No votes yet' : `${countOf(count, 'person', 'people')} voted`,
+  answerWith: (title: string, votes: number, names: string) =>
+    names === ''
+      ? t(
+          'poll.answerWithVotes',
+          '{votes, plural, one {{title}, {votes} vote} other {{title}, {votes} votes}}',
+          { votes, title },
+        )
+      : t(
+          'poll.answerWithNames',
+          '{votes, plural, one {{title}, {votes} vote: {names}} other {{title}, {votes} votes: {names}}}',
+          { votes, title, names },
+        ),
+  less: (title: string): string => t('poll.less', 'One less: {title}', { title }),
+  oneMore: (title: string): string => t('poll.oneMore', 'One more: {title}', { title }),
+  votes: (count: number): string =>
+    t('poll.votes', '{count, plural, one {{count} vote} other {{count} votes}}', { count }),
+  people: (count: number) =>
+    t(
+      'poll.people',
+      '{count, plural, =0 {No votes yet} one {{count} person voted} other {{count} people voted}}',
+      { count },
+    ),
   dates: {
-    add: 'Dates…',
-    promise: 'Say for each date: yes, if need be, or no. You can change your answers.',
-    grid: 'Who can make which date',
-    date: 'Date',
-    you: 'You',
-    replies: replyNames,
-    sum: (yes: number, maybe: number, isBest: boolean): string =>
-      `${isBest ? 'Best: ' : ''}${[yes > 0 && `${String(yes)} yes`, maybe > 0 && `${String(maybe)} if need be`].filter(Boolean).join(', ')}`,
+    add: t('poll.dates.add', 'Dates…'),
+    promise: t(
+      'poll.dates.promise',
+      'Say for each date: yes, if need be, or no. You can change your answers.',
+    ),
+    grid: t('poll.dates.grid', 'Who can make which date'),
+    date: t('poll.dates.date', 'Date'),
+    you: t('poll.dates.you', 'You'),
+    replies: {
+      yes: t('poll.dates.replies.yes', 'Yes'),
+      maybe: t('poll.dates.replies.maybe', 'If need be'),
+      no: t('poll.dates.replies.no', 'No'),
+    },
+    sum: (yes: number, maybe: number, isBest: boolean): string => {
+      const counts = wholeListOf(
+        [
+          ...(yes > 0 ? [t('poll.dates.sum.yes', '{yes} yes', { yes })] : []),
+          ...(maybe > 0 ? [t('poll.dates.sum.maybe', '{maybe} if need be', { maybe })] : []),
+        ],
+        'comma',
+      );
+      return isBest ? t('poll.dates.sum.best', 'Best: {counts}', { counts }) : counts;
+    },
     swipe: (count: number): string =>
-      `Swipe the table for the answers of ${countOf(count, 'person', 'people')} →`,
-    answered: (count: number): string => `${countOf(count, 'person', 'people')} answered`,
-    tooMany: (most: number): string => `More than ${String(most)} dates are hard to answer. Consider fewer.`,
-    calendar: 'Add to calendar',
-    toSlot: 'Open sign-up…',
+      t(
+        'poll.dates.swipe',
+        '{count, plural, one {Swipe the table for the answers of {count} person →} other {Swipe the table for the answers of {count} people →}}',
+        { count },
+      ),
+    answered: (count: number): string =>
+      t(
+        'poll.dates.answered',
+        '{count, plural, one {{count} person answered} other {{count} people answered}}',
+        { count },
+      ),
+    tooMany: (most: number): string =>
+      t('poll.dates.tooMany', 'More than {most} dates are hard to answer. Consider fewer.', { most }),
+    calendar: t('poll.dates.calendar', 'Add to calendar'),
+    toSlot: t('poll.dates.toSlot', 'Open sign-up…'),
   },
   toSlot: {
-    question: { title: 'Open sign-up', no: 'Cancel', yes: 'Add slot' },
-    sheet: 'Booking sheet',
-    newSheet: 'A new sheet',
-    places: 'Places',
+    question: {
+      title: t('poll.toSlot.question.title', 'Open sign-up'),
+      no: t('poll.toSlot.question.no', 'Cancel'),
+      yes: t('poll.toSlot.question.yes', 'Add slot'),
+    },
+    sheet: t('poll.toSlot.sheet', 'Booking sheet'),
+    newSheet: t('poll.toSlot.newSheet', 'A new sheet'),
+    places: t('poll.toSlot.places', 'Places'),
   },
   closing: {
-    close: 'Close poll',
-    reopen: 'Reopen poll',
-    result: 'Result',
-    choose: 'Choose as the result',
-    chosen: 'Chosen',
-    tie: 'It’s a tie, and none is chosen yet.',
-    closedBy: (name: string): string => `${name} closed this poll.`,
+    close: t('poll.closing.close', 'Close poll'),
+    reopen: t('poll.closing.reopen', 'Reopen poll'),
+    result: t('poll.closing.result', 'Result'),
+    choose: t('poll.closing.choose', 'Choose as the result'),
+    chosen: t('poll.closing.chosen', 'Chosen'),
+    tie: t('poll.closing.tie', 'It’s a tie, and none is chosen yet.'),
+    closedBy: (name: string): string =>
+      t('poll.closing.closedBy', '{name} closed this poll.', { name: nameOf(name) }),
     late: (names: readonly string[]): string =>
-      `Answers of ${listOf(names)} arrived after that, and are counted.`,
+      t('poll.closing.late', 'Answers of {names} arrived after that, and are counted.', {
+        names: listOf(names),
+      }),
   },
-  missing: (names: readonly string[]): string => `Not answered yet: ${names.join(', ')}`,
-  options: 'Poll options',
+  missing: (names: readonly string[]): string =>
+    t('poll.missing', 'Not answered yet: {names}', { names: wholeListOf(names.map(nameOf), 'comma') }),
+  options: t('poll.options', 'Poll options'),
   forSomeone: {
-    open: 'Answer for someone…',
+    open: t('poll.forSomeone.open', 'Answer for someone…'),
     question: {
-      title: 'Answer for someone',
-      text: 'They are listed as a guest. With nothing chosen, their answer is “None of these”.',
-      no: 'Cancel',
-      yes: 'Save',
+      title: t('poll.forSomeone.question.title', 'Answer for someone'),
+      text: t(
+        'poll.forSomeone.question.text',
+        'They are listed as a guest. With nothing chosen, their answer is “None of these”.',
+      ),
+      no: t('poll.forSomeone.question.no', 'Cancel'),
+      yes: t('poll.forSomeone.question.yes', 'Save'),
     },
-    replaces: (name: string): string => `This replaces the answer that was entered for ${name}.`,
+    replaces: (name: string): string =>
+      t('poll.forSomeone.replaces', 'This replaces the answer that was entered for {name}.', {
+        name: nameOf(name),
+      }),
   },
-  none: (names: readonly string[]): string => `None of these: ${names.join(', ')}`,
-  verb: 'voted for',
-  movedFrom: (title: string): string => `Moved from ${title}.`,
-  unanswered: 'Waiting for your answer',
+  none: (names: readonly string[]): string =>
+    t('poll.none', 'None of these: {names}', { names: wholeListOf(names.map(nameOf), 'comma') }),
+  movedFrom: (title: string): string => t('poll.movedFrom', 'Moved from {title}.', { title }),
+  unanswered: t('poll.unanswered', 'Waiting for your answer'),
 
-  /** For each change of the rules: its menu item, what it does to the votes, and its trace. */
-  rules: {
-    several: {
-      label: 'Allow several choices',
-      effect: 'All votes stay, and people can add more.',
-      did: 'allowed several choices after voting began.',
-    },
-    single: {
-      label: 'Allow one choice only',
-      effect: 'A vote for several answers is kept, but doesn’t count until that person picks one.',
-      did: 'allowed one choice only after voting began.',
-    },
-    tally: {
-      label: 'Use counters',
-      effect: 'The votes are kept, but don’t count until the poll uses votes again.',
-      did: 'switched from votes to counters.',
-    },
-    votes: {
-      label: 'Use votes',
-      effect: 'The counts are kept, but aren’t shown until the poll uses counters again.',
-      did: 'switched from counters to votes.',
-    },
+  changeRules: {
+    title: t('poll.changeRules.title', 'Change the rules?'),
+    no: t('poll.changeRules.no', 'Keep the rules'),
+    yes: t('poll.changeRules.yes', 'Change them'),
   },
-  changeRules: { title: 'Change the rules?', no: 'Keep the rules', yes: 'Change them' },
   keptVotes: (count: number): string =>
-    `${countOf(count, 'person', 'people')} voted earlier. Those votes count again if the poll uses votes.`,
-  keptCounts: 'Earlier counts are kept. They show again if the poll uses counters.',
-  undecided: (name: string | undefined, titles: readonly string[]): string =>
-    `${name ?? 'You'} chose ${listOf(titles)}, and this poll now takes one choice. ${
-      name === undefined ? 'Pick one to make your vote count.' : 'The vote counts once they pick one.'
-    }`,
+    t(
+      'poll.keptVotes',
+      '{count, plural, one {{count} person voted earlier. Those votes count again if the poll uses votes.} other {{count} people voted earlier. Those votes count again if the poll uses votes.}}',
+      { count },
+    ),
+  keptCounts: t('poll.keptCounts', 'Earlier counts are kept. They show again if the poll uses counters.'),
+  undecided: (name: string | undefined, titles: readonly string[]) =>
+    name === undefined
+      ? t(
+          'poll.undecided.own',
+          'You chose {titles}, and this poll now takes one choice. Pick one to make your vote count.',
+          { titles: listOf(titles) },
+        )
+      : t(
+          'poll.undecided.other',
+          '{name} chose {titles}, and this poll now takes one choice. The vote counts once they pick one.',
+          { name: nameOf(name), titles: listOf(titles) },
+        ),
+  paper: {
+    closedBy: (name: string) => t('poll.paper.closedBy', 'Closed by {name}.', { name: nameOf(name) }),
+    chosen: (title: string) => t('poll.paper.chosen', 'Chosen: {title}', { title: withLocalDates(title) }),
+  },
 } as const;

@@ -37,7 +37,7 @@ export const styles = css`
     border-radius: var(--radius);
     background: var(--sheet);
     overflow: hidden;
-    text-align: left;
+    text-align: start;
     font-size: 15px;
     line-height: 20px;
     isolation: isolate;
@@ -108,7 +108,7 @@ export const styles = css`
     min-width: 2ch;
     font: 500 15px/20px var(--mono);
     font-variant-numeric: tabular-nums;
-    text-align: right;
+    text-align: end;
   }
   .counter {
     padding: 4px 6px 4px 14px;
@@ -147,7 +147,7 @@ export const styles = css`
   .undecided {
     margin-top: 16px;
     padding: 10px 14px;
-    border-left: 3px solid var(--waiting);
+    border-inline-start: 3px solid var(--waiting);
     background: var(--shade);
     font-size: 14px;
     line-height: 20px;

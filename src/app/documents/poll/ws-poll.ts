@@ -37,7 +37,7 @@ import {
   leadersOf,
   chooseWinner,
 } from '../../../workspace/model/date-poll.ts';
-import { closedPanel, dateItems, missingLine } from './outcome.ts';
+import { closedPanel, dateItems, missingLine, declinesAll } from './outcome.ts';
 import { items } from './items.ts';
 import {
   addAnswer,
@@ -60,6 +60,10 @@ import '../../people/ws-avatar.ts';
 import { storeDraft } from '../../../ui/drafts.ts';
 import { formerDateOf, moveDate } from './move-date.ts';
 import type { DatesInput } from '../dates/ws-dates.ts';
+import { ruleWords } from './rule-words.ts';
+import { ruleNotices } from './rule-notices.ts';
+import { wholeListOf } from '../../../ui/format.ts';
+import { fullTitle, recordedTitle } from '../dates/local-dates.ts';
 
 const ruleChangesShown = 3;
 /** More faces would push the count away, so the rest are shown as a number. */
@@ -149,7 +153,7 @@ export class WsPoll extends DocumentScreen {
   }
 
   async #changeRules(change: RuleChange, { by, answers }: Poll): Promise<void> {
-    const question = { ...words.changeRules, text: words.rules[change].effect };
+    const question = { ...words.changeRules, text: ruleWords[change].effect };
     // Nobody knows who counted.
     const hasCounts = by === 'tally' && answers.some(answer => answer.count !== 0);
     const asked = hasCounts ? question : this.editing.question(undefined, question);
@@ -159,7 +163,7 @@ export class WsPoll extends DocumentScreen {
     const { editing } = this;
     return () => {
       if (!editing.did(document => changeRules(document, change, selfOf(editing.session)))) return undefined;
-      editing.tell(undefined, `${words.rules[change].did} ${words.rules[change].effect}`);
+      editing.tell(undefined, ruleNotices[change]);
       return this.#changing(ruleChanges[change]);
     };
   }
@@ -185,7 +189,7 @@ export class WsPoll extends DocumentScreen {
     ];
     return html`<ws-menu
       ?hidden=${this.isReader || (!this.isOrganising && !answer.when)}
-      label=${words.more(answer.title)}
+      label=${words.more(fullTitle(answer))}
       .items=${entries}
       >${icons.more}</ws-menu
     >`;
@@ -209,20 +213,23 @@ export class WsPoll extends DocumentScreen {
     const { voters } = answer;
     const mine = voters.some(voter => this.#isOwn(voter));
     const share = poll.voted === 0 ? 0 : voters.length / poll.voted;
-    const names = voters.map(({ name }) => name).join(', ');
+    const names = wholeListOf(
+      voters.map(({ name }) => nameOf(name)),
+      'comma',
+    );
     return html`<button
       type="button"
       class="ballot ${poll.several ? 'several' : ''}"
       aria-pressed=${mine ? 'true' : 'false'}
       aria-disabled=${this.#isFixed ? 'true' : nothing}
-      aria-label=${words.answerWith(answer.title, voters.length, names)}
+      aria-label=${words.answerWith(fullTitle(answer), voters.length, names)}
       @click=${() => this.#vote(answer, voter => vote(voter, answer.key, this.viewer.directory))}
     >
       <svg class="bar" aria-hidden="true" focusable="false" preserveAspectRatio="none" viewBox="0 0 1 1">
         <rect width=${share} height="1" />
       </svg>
       <span class="mark" ?hidden=${this.isReader}>${mine ? icons.check : nothing}</span>
-      <span class="title">${answer.title || words.untitled}</span>
+      <span class="title">${fullTitle(answer) || words.untitled}</span>
       ${this.#faces(voters)}
       <span class="count">${voters.length}</span>
     </button>`;
@@ -266,30 +273,30 @@ export class WsPoll extends DocumentScreen {
   ): readonly string[] {
     const { document } = this.editing.values;
     const former = subject.id && formerDateOf(document, subject.id);
-    return tracesOf(document, subject, partiesOf(people, key), words.verb, this.viewer).concat(
-      former ? words.movedFrom(former) : [],
+    return tracesOf(document, subject, partiesOf(people, key), 'voted for', this.viewer).concat(
+      former ? words.movedFrom(recordedTitle(former)) : [],
     );
   }
 
   #counter(answer: Answer): TemplateResult {
     const change = (amount: 1 | -1) => () => this.editing.apply(count(answer.key, amount));
     return html`<div class="counter">
-      <span class="title">${answer.title || words.untitled}</span>
+      <span class="title">${fullTitle(answer) || words.untitled}</span>
       <button
         type="button"
         class="step"
         ?hidden=${this.#isFixed}
-        aria-label=${words.less(answer.title)}
+        aria-label=${words.less(fullTitle(answer))}
         @click=${change(-1)}
       >
         ${icons.minus}
       </button>
-      <output class="count" aria-label=${answer.title}>${answer.count}</output>
+      <output class="count" aria-label=${fullTitle(answer)}>${answer.count}</output>
       <button
         type="button"
         class="step"
         ?hidden=${this.#isFixed}
-        aria-label=${words.oneMore(answer.title)}
+        aria-label=${words.oneMore(fullTitle(answer))}
         @click=${change(1)}
       >
         ${icons.plus}
@@ -306,7 +313,7 @@ export class WsPoll extends DocumentScreen {
     const people = all.filter(({ replies }) => [...replies.keys()].some(key => live.has(key)));
     const closing = readClosing(document, all, directory);
     this.#isClosed = closing !== undefined;
-    const declined = people.filter(({ replies }) => ![...replies.values()].includes('yes'));
+    const declined = people.filter(declinesAll);
     const hasDates = isDatePoll(poll);
     const promise = poll.by === 'tally' ? words.byTally : poll.several ? words.byVotesSeveral : words.byVotes;
     return html`<div class="sheet">
@@ -329,7 +336,7 @@ export class WsPoll extends DocumentScreen {
       ${this.#uncounted(poll).map(said => html`<p class="undecided">${said}</p>`)}
       ${readRuleChanges(document, directory)
         .slice(-ruleChangesShown)
-        .map(({ change, name }) => html`<p class="trace">${nameOf(name)} ${words.rules[change].did}</p>`)}
+        .map(({ change, name }) => html`<p class="trace">${ruleWords[change].did(name)}</p>`)}
       ${this.#foot(poll, people.length)} ${this.deletedItems()}
     </div>`;
   }
@@ -375,7 +382,9 @@ export class WsPoll extends DocumentScreen {
       ...undecided.map(({ voter, chosen }) =>
         words.undecided(
           this.#isOwn(voter) ? undefined : voter.name,
-          answers.filter(({ key }) => chosen.includes(key)).map(({ title }) => title || words.untitled),
+          answers
+            .filter(({ key }) => chosen.includes(key))
+            .map(answer => fullTitle(answer) || words.untitled),
         ),
       ),
       ...(answers.some(answer => answer.count !== 0) ? [words.keptCounts] : []),
@@ -397,7 +406,7 @@ export class WsPoll extends DocumentScreen {
 
   #options(poll: Poll): readonly MenuItem[] {
     const item = (change: RuleChange): MenuItem => ({
-      label: words.rules[change].label,
+      label: ruleWords[change].label,
       run: () => void this.#changeRules(change, poll),
     });
     return [

@@ -2,13 +2,14 @@
 import { datedTitle, identityOf, viewerZone } from '../../../base/time-span.ts';
 import { cleanTitle } from '../../../base/values.ts';
 import { DateError } from '../dates/series.ts';
-import { frameOf, placesIn, plainItem, type List, type ListItem } from '../list.ts';
+import { plainItem, type List, type ListItem } from '../list.ts';
 import { column, type Layout, type Role, type Rows } from '../table-layout.ts';
 import type { Question, TableReader } from '../table-reader.ts';
 import type { ParsedRows } from '../table-rows.ts';
 import { guessSlotLayout, roleByName } from './layout.ts';
 import { TableTimes, type TimeCells } from './times.ts';
 import { words } from './words.ts';
+import { frameOf, placesIn } from '../table-list.ts';
 
 const problemsShownMax = 5;
 

@@ -6,6 +6,7 @@ import { daysIn, normalised, orderIn, tidy, type DateOrder } from '../dates/pars
 import { DateError, spanOver, todayIn } from '../dates/series.ts';
 import { words as dateWords } from '../dates/words.ts';
 import { words } from './words.ts';
+import { weekdayName } from '../../../ui/wall-dates.ts';
 
 export type TimeCells = Readonly<Record<'date' | 'start' | 'end', string>>;
 
@@ -122,7 +123,7 @@ export class TableTimes {
     if (days === undefined || tidy(days.rest) !== '') throw new DateError(words.errors.date(text));
     const { first, last, weekday = first.dayOfWeek } = days;
     if (weekday !== first.dayOfWeek)
-      throw new DateError(dateWords.errors.otherWeekday(text, dateWords.weekdays[first.dayOfWeek - 1] ?? ''));
+      throw new DateError(dateWords.errors.otherWeekday(text, weekdayName(first.dayOfWeek)));
     if (!/\d{4}|\d[/.]\d+[/.]\d/.test(text)) this.assumed.add('year');
     return [first.toString(), last.toString()];
   }

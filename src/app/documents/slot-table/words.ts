@@ -1,34 +1,65 @@
 /** What is said about a table of slots or answers. */
 import { examples } from '../examples.ts';
+import { t } from '../../../ui/messages.ts';
+import { wholeListOf } from '../../../ui/format.ts';
+import { withLocalDates } from '../../../ui/wall-dates.ts';
 
 export const words = {
-  roles: { title: 'Title', date: 'Date', start: 'Start', end: 'End', places: 'Places', skip: 'Leave out' },
-  column: (number: number) => `column ${String(number)}`,
+  roles: {
+    title: t('slotTable.roles.title', 'Title'),
+    date: t('slotTable.roles.date', 'Date'),
+    start: t('slotTable.roles.start', 'Start'),
+    end: t('slotTable.roles.end', 'End'),
+    places: t('slotTable.roles.places', 'Places'),
+    skip: t('slotTable.roles.skip', 'Leave out'),
+  },
+  column: (number: number) => t('slotTable.column', 'column {number}', { number }),
   unmapped: (names: readonly string[]) =>
-    `Columns left out: ${names.map(name => examples([name])).join(', ')}.`,
-  onlyHeader: 'There are no rows below the header.',
-  whichOrder: (date: string) => `What does ${date} mean?`,
-  orders: { '': 'Choose…', 'day-first': 'Day, then month', 'month-first': 'Month, then day' },
-  whichHalf: (hours: string) => `When is ${hours}?`,
-  halves: { am: 'Morning', pm: 'Afternoon or evening' },
-  leftOut: (row: number) => `Row ${String(row)} is left out.`,
-  moreLeftOut: (count: number) => `Further rows that can’t be read: ${String(count)}.`,
-  known: (titles: readonly string[]) => `Already there, and not added again: ${examples(titles)}.`,
-  cut: (titles: readonly string[]) => `Shortened to fit beside the date: ${examples(titles)}.`,
+    t('slotTable.unmapped', 'Columns left out: {names}.', {
+      names: wholeListOf(
+        names.map(name => examples([name])),
+        'comma',
+      ),
+    }),
+  onlyHeader: t('slotTable.onlyHeader', 'There are no rows below the header.'),
+  whichOrder: (date: string) => t('slotTable.whichOrder', 'What does {date} mean?', { date }),
+  orders: {
+    '': t('slotTable.orders.none', 'Choose…'),
+    'day-first': t('slotTable.orders.dayFirst', 'Day, then month'),
+    'month-first': t('slotTable.orders.monthFirst', 'Month, then day'),
+  },
+  whichHalf: (hours: string) => t('slotTable.whichHalf', 'When is {hours}?', { hours }),
+  halves: { am: t('slotTable.halves.am', 'Morning'), pm: t('slotTable.halves.pm', 'Afternoon or evening') },
+  leftOut: (row: number) => t('slotTable.leftOut', 'Row {row} is left out.', { row }),
+  moreLeftOut: (count: number) =>
+    t('slotTable.moreLeftOut', 'Further rows that can’t be read: {count}.', { count }),
+  known: (titles: readonly string[]) =>
+    t('slotTable.known', 'Already there, and not added again: {titles}.', {
+      titles: examples(titles.map(withLocalDates)),
+    }),
+  cut: (titles: readonly string[]) =>
+    t('slotTable.cut', 'Shortened to fit beside the date: {titles}.', { titles: examples(titles) }),
   assumed: {
-    year: 'A date without a year is the next such day.',
-    hour: 'A row without an end lasts an hour.',
-    overnight: 'An end that is not after its start is on the next day.',
+    year: t('slotTable.assumed.year', 'A date without a year is the next such day.'),
+    hour: t('slotTable.assumed.hour', 'A row without an end lasts an hour.'),
+    overnight: t('slotTable.assumed.overnight', 'An end that is not after its start is on the next day.'),
   },
   errors: {
-    date: (cell: string) => `${examples([cell])} is not a date. Write it like 2038-06-19.`,
-    order: (cell: string) => `${examples([cell])} could be two different days.`,
-    time: (cell: string) => `${examples([cell])} is not a time. Write it like 14:30.`,
-    places: (cell: string) => `${examples([cell])} is not a number of places.`,
-    noDate: 'It has no date.',
-    noStart: 'It has an end, but no start.',
-    backwards: 'It ends before it starts.',
-    noTitle: 'It has no title.',
-    twice: (row: number) => `It has the same title and time as row ${String(row)}.`,
+    date: (cell: string) =>
+      t('slotTable.errors.date', '{cell} is not a date. Write it like 2038-06-19.', {
+        cell: examples([cell]),
+      }),
+    order: (cell: string) =>
+      t('slotTable.errors.order', '{cell} could be two different days.', { cell: examples([cell]) }),
+    time: (cell: string) =>
+      t('slotTable.errors.time', '{cell} is not a time. Write it like 14:30.', { cell: examples([cell]) }),
+    places: (cell: string) =>
+      t('slotTable.errors.places', '{cell} is not a number of places.', { cell: examples([cell]) }),
+    noDate: t('slotTable.errors.noDate', 'It has no date.'),
+    noStart: t('slotTable.errors.noStart', 'It has an end, but no start.'),
+    backwards: t('slotTable.errors.backwards', 'It ends before it starts.'),
+    noTitle: t('slotTable.errors.noTitle', 'It has no title.'),
+    twice: (row: number) =>
+      t('slotTable.errors.twice', 'It has the same title and time as row {row}.', { row }),
   },
 };

@@ -2,6 +2,7 @@ import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { readExcel } from './excel.ts';
 import { readWord } from './word.ts';
+import { flawSentence } from '../words.ts';
 
 const zip = (parts: Record<string, string>) =>
   zipSync(Object.fromEntries(Object.entries(parts).map(([path, xml]) => [path, strToU8(xml)])));
@@ -24,7 +25,9 @@ test('a workbook arrives as displayed, and what is hidden or damaged is skipped 
     }),
   );
   expect(sheets.map(({ csv }) => csv)).toEqual(['sep=,\n01067,1904-01-02\r\n01067,36:00:00']);
-  expect(JSON.stringify(sheets[0]?.flaws)).toMatch(/hidden columns.*hidden rows.*D2.*Wages.*Broken/);
+  expect(sheets[0]?.flaws.map(flawSentence).join(' ')).toMatch(
+    /hidden columns.*hidden rows.*D2.*Wages.*Broken/,
+  );
 });
 
 test('Word’s numbers go on across paragraphs, and text that a style hides stays out', async () => {
@@ -54,5 +57,5 @@ test('Word’s numbers go on across paragraphs, and text that a style hides stay
   expect(html).toMatch(
     /start="1"><li>Roof.*Q &amp; A.*start="2"><li>Fair.*<li>2a\) Tent<\/li><\/ul><\/li><\/ol><h2>3\. Fees/,
   );
-  expect(flaws).toEqual([{ type: 'skipped', what: 'hidden text' }]);
+  expect(flaws).toEqual([{ type: 'skipped', what: 'hidden-text' }]);
 });

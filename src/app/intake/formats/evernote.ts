@@ -33,7 +33,7 @@ function resourcesOf(note: XmlElement, path: string, flaws: Flaw[]): Map<string,
     const name = textIn(select(resource, 'resource-attributes')[0], 'file-name') || `File.${subtype}`;
     const bytes = decoded(textIn(resource, 'data'));
     if (bytes === undefined) {
-      flaws.push({ type: 'skipped', what: `the damaged file “${name}”` });
+      flaws.push({ type: 'skipped-named', what: 'damaged-file', names: [name] });
       continue;
     }
     const hash = toHex(md5(bytes));
@@ -113,7 +113,7 @@ export function readEvernote(bytes: Uint8Array, path: string, parent: IncomingFo
   const members = new Map<string, Member>();
   for (const { note, title, file } of notes) {
     const flaws: Flaw[] = textIn(note, 'content').includes('<en-crypt')
-      ? [{ type: 'skipped', what: 'encrypted text' }]
+      ? [{ type: 'skipped', what: 'encrypted-text' }]
       : [];
     const resources = resourcesOf(note, path, flaws);
     for (const { member } of resources.values()) members.set(member.path, member);

@@ -4,8 +4,7 @@
  */
 import { format, getFormatFromId, isDateFormat } from 'numfmt';
 import Papa from 'papaparse';
-import { examples } from '../../documents/examples.ts';
-import type { Flaw } from '../../documents/incoming.ts';
+import type { Flaw, NamedPart } from '../../documents/incoming.ts';
 import { columnsMax, rowsMax } from '../../documents/list.ts';
 import { headerRowMax } from '../../documents/table-layout.ts';
 import { Refusal, reasonOf } from '../member.ts';
@@ -28,8 +27,8 @@ export interface Sheet {
 const isOn = (element: Element, name: string): boolean => /^(?:1|true)$/.test(attribute(element, name) ?? '');
 const isHidden = (element: Element, size: string): boolean =>
   isOn(element, 'hidden') || Number(attribute(element, size)) === 0;
-const skipped = (what: string, names: readonly string[]): Flaw[] =>
-  names.length === 0 ? [] : [{ type: 'skipped', what: `${what} (${examples(names)})` }];
+const skipped = (what: NamedPart, names: readonly string[]): Flaw[] =>
+  names.length === 0 ? [] : [{ type: 'skipped-named', what, names }];
 
 /** Of `B3`: column 2, row 3. */
 function positionOf(reference = ''): [column: number, row: number] {
@@ -131,7 +130,7 @@ function readSheet(file: OfficeFile, path: string, workbook: Workbook): Omit<She
       if (text === '') continue;
       if (isRowHidden) hiddenRows.add(String(y));
       else if (!isShown(x)) hiddenColumns.add(reference?.replace(/\d/g, '') ?? String(x));
-      else if (text === undefined || x > columnsMax) odd.add(reference ?? `row ${String(y)}`);
+      else if (text === undefined || x > columnsMax) odd.add(reference ?? `R${String(y)}C${String(x)}`);
       else cells[x] = text;
     }
     if (cells.some(text => text.trim() !== '')) rows.set(y, cells);
@@ -161,9 +160,9 @@ function readSheet(file: OfficeFile, path: string, workbook: Workbook): Omit<She
         ? ''
         : `sep=,\n${Papa.unparse([...rows.values()].map(cells => columns.map(x => cells[x] ?? '')))}`,
     flaws: [
-      ...skipped('hidden columns', [...hiddenColumns]),
-      ...skipped('hidden rows', [...hiddenRows]),
-      ...skipped('cells that can’t be read', [...odd]),
+      ...skipped('hidden-columns', [...hiddenColumns]),
+      ...skipped('hidden-rows', [...hiddenRows]),
+      ...skipped('unreadable-cells', [...odd]),
       ...([...relations.values()].some(({ type }) => type === 'comments')
         ? [{ type: 'skipped', what: 'comments' } as const]
         : []),
@@ -190,8 +189,8 @@ export async function readExcel(bytes: Uint8Array<ArrayBuffer>): Promise<Sheet[]
     const { name = '', state = 'visible' } = sheet.attributes;
     const { path = '', type } = relations.find(({ id }) => id === attribute(sheet, 'id')) ?? {};
     try {
-      if (state !== 'visible') flaws.push(...skipped('a hidden sheet', [name]));
-      else if (type === 'chartsheet') flaws.push(...skipped('a chart', [name]));
+      if (state !== 'visible') flaws.push(...skipped('hidden-sheet', [name]));
+      else if (type === 'chartsheet') flaws.push(...skipped('chart', [name]));
       else {
         const read = readSheet(file, path, workbook);
         if (read.csv === '') flaws.push(...read.flaws);
@@ -199,9 +198,7 @@ export async function readExcel(bytes: Uint8Array<ArrayBuffer>): Promise<Sheet[]
       }
     } catch (error) {
       refusal = new Refusal(reasonOf(error), error);
-      flaws.push(
-        ...skipped(refusal.reason === 'damaged' ? 'a damaged sheet' : 'a sheet with too many rows', [name]),
-      );
+      flaws.push(...skipped(refusal.reason === 'damaged' ? 'damaged-sheet' : 'long-sheet', [name]));
     }
   }
   if (sheets.length === 0 && refusal) throw refusal;

@@ -104,12 +104,9 @@ export function readTrello(board: Values): { title: string; content: BoardConten
   }));
   const flaws: Flaw[] = [];
   if (all.some(card => objectsIn(card.attachments).some(({ isUpload }) => isUpload === true)))
-    flaws.push({
-      type: 'remark',
-      text: 'Trello’s export has no attached files. The cards link to them at Trello.',
-    });
+    flaws.push({ type: 'trello-files' });
   if (all.some(({ id, badges }) => Number(valuesOf(badges).comments) > (comments.get(id)?.length ?? 0)))
-    flaws.push({ type: 'remark', text: 'Trello left older comments out of its export.' });
-  if (textOf(board.desc).trim() !== '') flaws.push({ type: 'skipped', what: 'the board’s description' });
+    flaws.push({ type: 'trello-comments' });
+  if (textOf(board.desc).trim() !== '') flaws.push({ type: 'skipped', what: 'board-description' });
   return { title: textOf(board.name), content: boardOf(columns), flaws };
 }

@@ -1,6 +1,6 @@
 /** Word's `.docx` as HTML, by mammoth. From there it goes the way of a web page. */
 import mammoth from 'mammoth';
-import type { Flaw } from '../../documents/incoming.ts';
+import type { Flaw, SkippedPart } from '../../documents/incoming.ts';
 import { openOfficeFile } from './office.ts';
 import { WordDisplay, withNumbers } from './word-display.ts';
 
@@ -13,11 +13,11 @@ const styleMap = [
 ];
 
 /** What mammoth skips: its name, the parts that may have it, and how it shows there. */
-const skipped: readonly (readonly [what: string, parts: RegExp, sign: RegExp])[] = [
+const skipped: readonly (readonly [what: SkippedPart, parts: RegExp, sign: RegExp])[] = [
   ['equations', /^word\/document/, /<m:oMath[ >]/],
-  ['charts and diagrams', /^word\/document/, /<(?:c:chart|dgm:relIds) /],
-  ['headers and footers', /^word\/(?:header|footer)\d*\.xml/, /<w:t[ >][^<]*\p{L}{2}/u],
-  ['tracked deletions', /^word\/document/, /<w:delText[ >]/],
+  ['charts', /^word\/document/, /<(?:c:chart|dgm:relIds) /],
+  ['headers', /^word\/(?:header|footer)\d*\.xml/, /<w:t[ >][^<]*\p{L}{2}/u],
+  ['tracked-deletions', /^word\/document/, /<w:delText[ >]/],
 ];
 
 export async function readWord(bytes: Uint8Array<ArrayBuffer>): Promise<{ html: string; flaws: Flaw[] }> {
@@ -37,7 +37,7 @@ export async function readWord(bytes: Uint8Array<ArrayBuffer>): Promise<{ html: 
     flaws: skipped
       .filter(([, parts, sign]) => xml(parts).some(part => sign.test(part)))
       .map(([what]) => what)
-      .concat(display.hasHiddenText ? ['hidden text'] : [])
+      .concat(display.hasHiddenText ? ['hidden-text'] : [])
       .map(what => ({ type: 'skipped', what })),
   };
 }

@@ -7,6 +7,8 @@ export interface BellNote {
   readonly endpoint: string;
   /** Changes when somebody who could ring loses that right. */
   readonly audience: string;
+  /** Of the sealed texts. Up to 1.2 it was not noted, and always English. */
+  readonly language?: string;
   readonly isWritten: boolean;
   readonly atMs: number;
 }
@@ -22,3 +24,6 @@ export function readNotes(): Map<string, BellNote> {
 
 export const writeNotes = (notes: ReadonlyMap<string, BellNote>): void =>
   keepChoice(bellNotesKey, notes.size === 0 ? '' : JSON.stringify([...notes]));
+
+export const isInOtherLanguage = (note: BellNote | undefined, language: string): boolean =>
+  note?.isWritten === true && (note.language ?? 'en') !== language;

@@ -1,0 +1,90 @@
+/** What a sheet says when the devices that confirm bookings may be lost. */
+import { t } from '../../../ui/messages.ts';
+import { nameOf } from '../../../ui/names.ts';
+
+export const words = {
+  restored: {
+    sentence: t(
+      'bookings.restored.sentence',
+      'Restored from a backup, with the bookings that were confirmed by then.',
+    ),
+    detail: t(
+      'bookings.restored.detail',
+      'New bookings wait. If others still have this space, go online with them.',
+    ),
+    takeOver: t(
+      'bookings.restored.takeOver',
+      'If the devices that confirmed bookings are lost, this device can confirm them instead, starting from the backup.',
+    ),
+    sure: t(
+      'bookings.restored.sure',
+      'Do this only if you know that they’re lost. Bookings confirmed after the backup aren’t known here.',
+    ),
+  },
+
+  takeOver: {
+    soon: (day: string): string =>
+      t(
+        'bookings.takeOver.soon',
+        'If nobody sees that device until {day}, this device can confirm bookings instead.',
+        { day },
+      ),
+    first: t(
+      'bookings.takeOver.first',
+      'If the person who started this space never comes back, this device can confirm bookings instead.',
+    ),
+    later: t(
+      'bookings.takeOver.later',
+      'If the missing devices never come back, this device can confirm bookings instead.',
+    ),
+    cost: t(
+      'bookings.takeOver.cost',
+      'If they do come back, bookings they confirmed in the meantime don’t count. You’ll see them as conflicts.',
+    ),
+    ask: t('bookings.takeOver.ask', 'They’re gone for good…'),
+    title: t('bookings.takeOver.title', 'Confirm bookings without them?'),
+    sure: t(
+      'bookings.takeOver.sure',
+      'Do this only if you know that the device which started this space is lost.',
+    ),
+    unseen: (day: string): string =>
+      t(
+        'bookings.takeOver.unseen',
+        'Nobody here has seen them since {day}. Do this only if you know they’re lost. A phone that’s just switched off comes back.',
+        { day },
+      ),
+    risk: t(
+      'bookings.takeOver.risk',
+      'If they come back, two people may have been promised the same place. Only what this device confirms counts then.',
+    ),
+    now: t('bookings.takeOver.now', 'This device can take over without them.'),
+    askNow: t('bookings.takeOver.askNow', 'Take over…'),
+    sureNow: t(
+      'bookings.takeOver.sureNow',
+      'The latest bookings are fetched from the server’s copy first, if there is one. Any others aren’t known here.',
+    ),
+    unfetched: t(
+      'bookings.takeOver.unfetched',
+      'Nothing was taken over, because the server’s copy could not be fetched. Try again later.',
+    ),
+    wait: t('bookings.takeOver.wait', 'Wait for them'),
+    do: t('bookings.takeOver.do', 'Confirm here from now on'),
+  },
+
+  conflicts: {
+    title: t('bookings.conflicts.title', 'No longer confirmed'),
+    about: t(
+      'bookings.conflicts.about',
+      'The devices that confirmed these bookings were given up as lost, and other devices confirm bookings now. Please settle these among yourselves.',
+    ),
+    place: (title: string, place: number) =>
+      t('bookings.conflicts.place', '{title}, no. {place}', { title, place }),
+    had: (who: string, now: string | undefined) =>
+      now === undefined
+        ? t('bookings.conflicts.nobodyHas', '{who} had it. Nobody has it now.', { who: nameOf(who) })
+        : t('bookings.conflicts.otherHas', '{who} had it. {now} has it now.', {
+            who: nameOf(who),
+            now: nameOf(now),
+          }),
+  },
+};

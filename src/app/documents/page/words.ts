@@ -1,0 +1,4 @@
+/** Content, stored in its author's language. */
+import { t } from '../../../ui/messages.ts';
+
+export const copyMark = t('documents.copyMark', '(copy)');

@@ -1,0 +1,12 @@
+import type { RuleChange } from '../../../workspace/model/poll.ts';
+
+/** Stored in English, which older versions show as it is. What's new recognises and translates them. */
+export const ruleNotices: Readonly<Record<RuleChange, string>> = {
+  several: 'allowed several choices after voting began. All votes stay, and people can add more.',
+  single:
+    'allowed one choice only after voting began. A vote for several answers is kept, but doesn’t count until that person picks one.',
+  tally:
+    'switched from votes to counters. The votes are kept, but don’t count until the poll uses votes again.',
+  votes:
+    'switched from counters to votes. The counts are kept, but aren’t shown until the poll uses counters again.',
+};

@@ -1,6 +1,4 @@
-/** People's texts, quoted within a list. */
+/** In the language's quotation marks. */
 import { t } from './messages.ts';
 
-export const inQuotes = (text: string): string => t('quotes.quoted', '“{text}”', { text });
-export const andMore = (list: string, count: number): string =>
-  t('quotes.andMore', '{list} and {count} more', { list, count });
+export const quoted = (text: string): string => t('ui.quoted', '“{text}”', { text });

@@ -6,7 +6,7 @@ import { bytesOf, listOf, wholeDuration, wholeListOf } from '../../ui/format.ts'
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { t } from '../../ui/messages.ts';
-import { inQuotes } from '../../ui/quote-words.ts';
+import { quoted } from '../../ui/quote-words.ts';
 import { nameOf } from '../../ui/names.ts';
 
 export const words = {
@@ -233,7 +233,7 @@ export function onlyCopiesWarning(files: Files, leaving: readonly string[]): str
       ({ status: { holders } }) =>
         holders.length > 0 && holders.every(({ deviceId }) => leaving.includes(deviceId)),
     )
-    .map(({ name }) => inQuotes(name));
+    .map(({ name }) => quoted(name));
   if (names.length === 0) return '';
   return t(
     'files.onlyCopies',

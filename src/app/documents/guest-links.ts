@@ -7,7 +7,7 @@ import { frameWords } from '../session/frame-words.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ListedDocument } from './documents-controller.ts';
 import { guestLinkWords } from './guest-link-words.ts';
-import { inQuotes } from '../../ui/quote-words.ts';
+import { quoted } from '../../ui/quote-words.ts';
 
 export { guestLinkWords };
 
@@ -35,8 +35,6 @@ export function guestLinksWarning(
   if (linked.size === 0) return '';
   const titles = readCatalogue(session.catalogue.document, session.firstPage)
     .documents.filter(({ documentId }) => linked.has(documentId))
-    .map(({ documentId, title }) =>
-      inQuotes(title || titleOf(session.pageOf(documentId).text().split('\n'))),
-    );
+    .map(({ documentId, title }) => quoted(title || titleOf(session.pageOf(documentId).text().split('\n'))));
   return guestLinkWords.ends(titles);
 }

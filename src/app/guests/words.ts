@@ -6,7 +6,7 @@ import type { ListedDocument } from '../documents/documents-controller.ts';
 import { wordsFor } from '../documents/guest-words.ts';
 import { t } from '../../ui/messages.ts';
 import { nameWords } from '../../ui/name-words.ts';
-import { inQuotes } from '../../ui/quote-words.ts';
+import { quoted } from '../../ui/quote-words.ts';
 
 const statuses: Partial<Record<LinkStatus | LinkRefusal, string>> = {
   published: t('guestLink.statuses.published', 'Guests see the latest version.'),
@@ -118,7 +118,7 @@ export const words = {
     ),
   sharedNames: (names: readonly string[]) =>
     t('guestLink.sharedNames', 'More than one person is called {names}. Each counts.', {
-      names: listOf(names.map(inQuotes)),
+      names: listOf(names.map(quoted)),
     }),
   withdrawn: t('guestLink.withdrawn', '(withdrawn)'),
   all: t('guestLink.all', 'Select all'),

@@ -10,7 +10,7 @@ import { CalendarZones } from './calendar-zones.ts';
 import { occurrencesOf } from './recurrence.ts';
 import type { Reading } from './parse.ts';
 import { nameWords } from '../../../ui/name-words.ts';
-import { inQuotes } from '../../../ui/quote-words.ts';
+import { quoted } from '../../../ui/quote-words.ts';
 
 export interface CalendarEvent extends TimeSpan {
   /** The same in every file, so that a calendar updates the event instead of adding it again. */
@@ -96,7 +96,7 @@ export function readCalendar(source: string, zone: string, firstDay: string, las
     } catch (error) {
       remarks.push(
         words.leftOut(
-          `${inQuotes(name)}. ${error instanceof DateError ? error.message : words.errors.damagedEvent}`,
+          `${quoted(name)}. ${error instanceof DateError ? error.message : words.errors.damagedEvent}`,
         ),
       );
     }

@@ -22,7 +22,7 @@ import { listOf, formatDate } from '../../../ui/format.ts';
 import { datesOf, type Form } from './form-dates.ts';
 import { styles } from './ws-dates.styles.ts';
 import { dayText, weekdayName } from '../../../ui/wall-dates.ts';
-import { inQuotes } from '../../../ui/quote-words.ts';
+import { quoted } from '../../../ui/quote-words.ts';
 
 /** With neither, the dialog begins with an empty form. */
 export interface DatesInput {
@@ -278,7 +278,7 @@ class WsDates extends LitElement {
       this.#set({ from, to });
     };
     return html`<fieldset>
-      <legend>${words.whichOrder(inQuotes(hours.text))}</legend>
+      <legend>${words.whichOrder(quoted(hours.text))}</legend>
       ${(['am', 'pm'] as const).map(half => tick('radio', words.halves[half], half === chosen, () => choose(half), 'half'))}
     </fieldset>`;
   }

@@ -7,13 +7,14 @@ import '../ui/tokens.css';
 import '../ui/theme.ts';
 import { html, render } from 'lit';
 import { load } from './chunks.ts';
-import type { Failure } from './status/failures.ts';
+import type { Failure } from './status/failure-words.ts';
 import type { SpaceSession } from './session/space-session.ts';
 import './status/ws-failed.ts';
 import './workspace/ws-space.ts';
 import './workspace/ws-update.ts';
+import { frameWords } from './session/frame-words.ts';
 
-export * from './status/failures.ts';
+export * from './status/failure-words.ts';
 
 export interface ShowSpaceOptions {
   /** The space was opened by an invitation, and may have nothing in it yet. */
@@ -34,7 +35,7 @@ export function showFailed(root: HTMLElement, failure: Failure): void {
 }
 
 /** Shown beside everything else. `apply` takes the new version and reloads. */
-export function showUpdate(root: HTMLElement, apply: () => void, message = 'A new version is ready.'): void {
+export function showUpdate(root: HTMLElement, apply: () => void, message = frameWords.newVersion): void {
   const shown = root.querySelector('ws-update');
   const toast = shown ?? document.createElement('ws-update');
   toast.apply = apply;
@@ -46,5 +47,5 @@ export function showUpdate(root: HTMLElement, apply: () => void, message = 'A ne
 
 /** For a chunk that this page cannot load any more. The offer of a new version does as well. */
 export function offerReload(root: HTMLElement, reload: () => void): void {
-  if (root.querySelector('ws-update') === null) showUpdate(root, reload, 'Part of Peerloom didn’t load.');
+  if (root.querySelector('ws-update') === null) showUpdate(root, reload, frameWords.partMissing);
 }

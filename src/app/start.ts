@@ -60,6 +60,7 @@ export function start(root: HTMLElement, arrival: Arrival): void {
     if (isOpen === undefined || (route === undefined ? location.hash !== '' : !isOpen(route)))
       location.reload();
   });
+  root.addEventListener('language-chosen', () => reload());
   addEventListener(chunkStuckEvent, () => shell.offerReload(root, () => reload()));
   afterOpening(() => {
     whenLoaded('offlineApp')
@@ -130,7 +131,7 @@ function failureOf(error: unknown, arrival: Arrival): shell.Failure {
   if (!isStorage) return shell.openingFailed(errorMessage(error));
   switch (error instanceof OpenFailure ? error.reason : 'store') {
     case 'slots':
-      return shell.openingFailed(shell.failureWords.tooManyTabs);
+      return shell.tooManyTabs();
     case 'not-here':
       return shell.notOnThisDevice(own());
     case 'no-spaces':

@@ -44,6 +44,8 @@ export interface Knot {
   readonly atMs: number;
   readonly kind: KnotKind;
   readonly words: string;
+  /** With its subject, in the page's language. `words` is English, and is what exports have. */
+  readonly sentence?: string;
   /** Whom it suspects, trusts or follows, or whose words come in. */
   readonly about?: DeviceIndex;
   /** Beside it on the Loom, where the engine has a word of its own. */

@@ -7,20 +7,15 @@ import { customElement, property } from 'lit/decorators.js';
 import { base } from '../ui/base.styles.ts';
 import { tell } from '../ui/tell.ts';
 import type { MessageKind } from '../experiment/recording.ts';
-import { countUntil, type Happening, type Timeline } from './timeline.ts';
+import { countUntil, type Timeline } from './timeline.ts';
 import { deviceOf, secondsOf, wordsOf } from './words.ts';
+import { pictureWords } from './picture-words.ts';
 
 /** Of thousands, those around the moment. */
 const beforeMax = 200;
 const afterMax = 100;
 /** Said all the time, and no event of its own: hundreds of lines would hide the others. */
 const isQuiet = (kind: MessageKind): boolean => kind === 'heartbeat' || kind === 'members';
-const kindWords: Readonly<Record<Happening['type'], string>> = {
-  message: 'message',
-  knot: 'event',
-  booking: 'booking',
-  fault: 'fault',
-};
 
 @customElement('lab-events')
 export class LabEvents extends LitElement {
@@ -44,7 +39,7 @@ export class LabEvents extends LitElement {
         background: var(--shade);
         color: var(--ink-3);
         font-weight: 400;
-        text-align: left;
+        text-align: start;
       }
       td,
       th {
@@ -95,10 +90,10 @@ export class LabEvents extends LitElement {
     return html`<table>
       <thead>
         <tr>
-          <th scope="col">Time</th>
-          <th scope="col">Where</th>
-          <th scope="col">What</th>
-          <th scope="col">In words</th>
+          <th scope="col">${pictureWords.columns.time}</th>
+          <th scope="col">${pictureWords.columns.where}</th>
+          <th scope="col">${pictureWords.columns.what}</th>
+          <th scope="col">${pictureWords.columns.inWords}</th>
         </tr>
       </thead>
       <tbody>
@@ -114,8 +109,10 @@ export class LabEvents extends LitElement {
                 </button>
               </td>
               <td>${timeline.nameOf(deviceOf(happening))}</td>
-              <td>${kindWords[happening.type]}</td>
-              <td>${wordsOf(happening, timeline)}</td>
+              <td>${pictureWords.kinds[happening.type]}</td>
+              <td translate=${happening.type === 'message' ? 'no' : nothing}>
+                ${wordsOf(happening, timeline)}
+              </td>
             </tr>`,
         )}
       </tbody>

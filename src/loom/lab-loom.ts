@@ -18,6 +18,7 @@ import { SizeController } from './size-controller.ts';
 import type { PreviousRun } from './timeline.ts';
 import type { Happening, Timeline } from './timeline.ts';
 import { secondsOf } from './words.ts';
+import { pictureWords } from './picture-words.ts';
 
 /** Less is a click. */
 const dragMinPx = 4;
@@ -148,11 +149,11 @@ export class LabLoom extends LitElement {
     return html`<canvas
       role="slider"
       tabindex="0"
-      aria-label="The moment shown"
+      aria-label=${pictureWords.moment}
       aria-valuemin=${beginsMs / 1000}
       aria-valuemax=${endsMs / 1000}
       aria-valuenow=${(this.ms / 1000).toFixed(2)}
-      aria-valuetext="${secondsOf(this.ms, 2)} of ${secondsOf(endsMs, 0)}"
+      aria-valuetext=${pictureWords.momentOf(secondsOf(this.ms, 2), secondsOf(endsMs, 0))}
       class=${this.hovered === undefined ? '' : 'on-event'}
       @pointerdown=${(event: PointerEvent) => this.#down(event)}
       @pointermove=${(event: PointerEvent) => this.#move(event)}

@@ -7,7 +7,9 @@ import { axisPx, isKnotShown, rowOf, scaleOf, type LoomScene } from './loom-scen
 import type { LoomScale } from './loom-scale.ts';
 import { Slants } from './loom-slants.ts';
 import { Labels, type Box } from './labels.ts';
-import { bookingWords, deviceOf, wordsOf } from './words.ts';
+import { secondsOf, bookingWords, deviceOf, wordsOf } from './words.ts';
+import { pictureWords } from './picture-words.ts';
+import { duration } from '../ui/format.ts';
 
 const barPx = 17;
 /** Of a protocol's request. A booking, in contrast, is a state that lasts. */
@@ -74,7 +76,7 @@ function drawBands(
       other => isWide && isOfAll(other) && other.fromMs === fromMs && other.untilMs === untilMs,
     );
     if (isWide && alike[0] !== fault) continue;
-    const words = alike.length < 2 ? fault.words : `${fault.words}, and ${String(alike.length - 1)} more`;
+    const words = alike.length < 2 ? fault.words : pictureWords.andMore(fault.words, alike.length - 1);
     const [from, to] = [
       scale.xOf(Math.max(fromMs, scale.beginsMs)),
       scale.xOf(Math.min(untilMs, scale.endsMs)),
@@ -158,8 +160,8 @@ function drawAxis(context: CanvasRenderingContext2D, { height, colours }: LoomSc
   const lensX = (lens.fromX + lens.toX) / 2;
   const lensWordsPx = lens.toX - lens.fromX < 130 ? 0 : 68;
   const lensMs = lens.toMs - lens.fromMs;
-  const span = lensMs < 100 ? `${lensMs.toFixed(0)} ms` : `${(lensMs / 1000).toFixed(1)} s`;
-  if (lensWordsPx > 0) context.fillText(`${span}, enlarged`, lensX, y);
+  const span = lensMs < 100 ? duration(lensMs) : secondsOf(lensMs);
+  if (lensWordsPx > 0) context.fillText(pictureWords.enlarged(span), lensX, y);
   let freeFrom = 0;
   for (let second = Math.ceil(scale.beginsMs / 1000); second * 1000 <= scale.endsMs; second++) {
     const x = scale.xOf(second * 1000);
@@ -276,8 +278,8 @@ function drawBookings(
 
 /** Those with a name beside them; others are small. */
 const named: Partial<Record<Knot['kind'], string>> = {
-  leads: 'leader',
-  'asks-for-votes': 'candidate',
+  leads: pictureWords.leader,
+  'asks-for-votes': pictureWords.candidate,
   refusal: 'refused',
   stops: 'down',
   freezes: 'paused',

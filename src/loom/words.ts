@@ -1,14 +1,21 @@
 /**
  * How the page says what a recording has: times, links, faults, and a sentence for each word of
- * Raft.
+ * Raft. What only the Lab shows is plain English; what the app shows too is in picture-words.ts.
  */
 import type { EngineName } from '../experiment/engine-rules.ts';
 import type { DeviceIndex, LinkState, Prose } from '../experiment/experiment.ts';
 import type { Booking, Knowledge } from '../experiment/recording.ts';
 import type { Happening, Timeline } from './timeline.ts';
+import { numberOf } from '../ui/format.ts';
+import { words as units } from '../ui/format-words.ts';
+import { pictureWords } from './picture-words.ts';
+
+/** Rounds as `toFixed` does, so that a label agrees with the slider's value. */
+const thousandths = (value: number, digits: number): string =>
+  numberOf(Number((value / 1000).toFixed(digits)), digits);
 
 /** `12.4 s`; `12.43 s` where one steps through messages. */
-export const secondsOf = (ms: number, digits = 1): string => `${(ms / 1000).toFixed(digits)} s`;
+export const secondsOf = (ms: number, digits = 1): string => units.seconds(thousandths(ms, digits));
 
 export const linkWords: Readonly<Record<LinkState | 'none', string>> = {
   whole: 'whole',
@@ -77,7 +84,7 @@ export const clockMeanings = {
 } as const satisfies Readonly<Record<string, Prose>>;
 
 export const bytesOf = (bytes: number): string =>
-  bytes < 1000 ? `${String(bytes)} bytes` : `${(bytes / 1000).toFixed(1)} kB`;
+  bytes < 1000 ? units.bytes(bytes) : pictureWords.kilobytes(thousandths(bytes, 1));
 
 /** Where it happened. */
 export function deviceOf(happening: Happening): DeviceIndex {
@@ -98,10 +105,11 @@ export function wordsOf(happening: Happening, timeline: Timeline): string {
   switch (happening.type) {
     case 'message': {
       const { from, to, words, bytes, isLost } = happening.message;
-      return `${timeline.nameOf(from)} → ${timeline.nameOf(to)}: ${words}, ${bytesOf(bytes)}${isLost ? ', lost' : ''}`;
+      const message = `${timeline.nameOf(from)} → ${timeline.nameOf(to)}: ${words}, ${bytesOf(bytes)}`;
+      return isLost ? pictureWords.lost(message) : message;
     }
     case 'knot':
-      return `${timeline.nameOf(happening.knot.device)} ${happening.knot.words}`;
+      return happening.knot.sentence ?? `${timeline.nameOf(happening.knot.device)} ${happening.knot.words}`;
     case 'booking': {
       const { device, place, words } = happening.booking;
       return `${timeline.nameOf(device)} is told of ${place}: ${words}`;

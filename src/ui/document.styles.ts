@@ -78,8 +78,8 @@ export const documentStyles = css`
   }
   .trace {
     margin-top: 8px;
-    padding-left: 10px;
-    border-left: 2px solid var(--waiting);
+    padding-inline-start: 10px;
+    border-inline-start: 2px solid var(--waiting);
     color: var(--ink-2);
     font-size: 14px;
     line-height: 20px;

@@ -39,7 +39,7 @@ export const formStyles = css`
     align-items: center;
     gap: 6px;
     min-height: 32px;
-    margin-right: 10px;
+    margin-inline-end: 10px;
     font-size: 14px;
   }
   .tick input {

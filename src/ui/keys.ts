@@ -6,17 +6,23 @@
  * shortcut is the key at the same place, as it is in operating systems.
  */
 import type { Press } from './letter-key.ts';
+import { words } from './key-words.ts';
 export const isApple = /Mac|iPhone|iPad/.test(navigator.userAgent);
 
 const names: Readonly<Record<string, string>> = {
-  $mod: isApple ? '⌘' : 'Ctrl',
-  Alt: isApple ? '⌥' : 'Alt',
-  Shift: isApple ? '⇧' : 'Shift',
+  $mod: isApple ? '⌘' : words.control,
+  Alt: isApple ? '⌥' : words.alt,
+  Shift: isApple ? '⇧' : words.shift,
   ArrowUp: '↑',
   ArrowDown: '↓',
   ArrowLeft: '←',
   ArrowRight: '→',
-  Escape: 'Esc',
+  Escape: words.escape,
+  Enter: words.enter,
+  Tab: words.tab,
+  Space: words.space,
+  Delete: words.delete,
+  Click: words.click,
 };
 
 /** The words on the keys: for each press, its keys. */

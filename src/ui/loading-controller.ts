@@ -6,6 +6,7 @@ import {
   type ReactiveControllerHost,
   type TemplateResult,
 } from 'lit';
+import { words } from './loading-words.ts';
 
 export class LoadingController implements ReactiveController {
   readonly #host: ReactiveControllerHost;
@@ -30,8 +31,8 @@ export class LoadingController implements ReactiveController {
     if (!this.#loaded.has(load)) this.#ask(load);
     if (!this.#failed.has(load)) return nothing;
     return html`<div class="unknown">
-      <p>This part of the app did not load. What is in the document is safe on this device.</p>
-      <button type="button" class="button" @click=${() => this.#ask(load)}>Try again</button>
+      <p>${words.partAppDid}</p>
+      <button type="button" class="button" @click=${() => this.#ask(load)}>${words.tryAgain}</button>
     </div>`;
   }
 

@@ -8,7 +8,7 @@ import type { Keeping, SyncStatus } from '../replica/status.ts';
 import type { IconName } from './icons.ts';
 import { nameOf } from './names.ts';
 import type { Copies } from '../replica/peers/devices.ts';
-import { changesOf, countOf } from './quantities.ts';
+import { t } from './messages.ts';
 
 /** The hue of a state. `calm` is ink: there is nothing to worry about, and nothing to promise. */
 export type Tone = 'safe' | 'waiting' | 'broken' | 'calm';
@@ -19,6 +19,8 @@ export interface PillWords {
   readonly word: string;
   /** What follows the dot, quieter; empty if the word says it all. */
   readonly detail: string;
+  /** It says that nobody else is online, and nothing more urgent. */
+  readonly isAlone?: boolean;
 }
 
 /** What the pill reads of `LockState` (src/space/locks/locks.ts), which lies above this folder. */
@@ -32,7 +34,10 @@ interface Standing {
 }
 
 export function onDevices({ holding, known }: Copies): string {
-  return `on ${String(holding)} of ${countOf(known, 'device')}`;
+  return t('pill.onDevices', 'on {holding} of {known, plural, one {# device} other {# devices}}', {
+    holding,
+    known,
+  });
 }
 
 /**
@@ -40,79 +45,121 @@ export function onDevices({ holding, known }: Copies): string {
  */
 export function pillWords(status: SyncStatus, joining = false, { isReader, lock }: Standing = {}): PillWords {
   const { pill } = status;
-  const idle = isReader === true ? 'you read your copy' : 'nothing to send';
+  const idle =
+    isReader === true
+      ? t('pill.idle.youReadYour', 'you read your copy')
+      : t('pill.idle.nothingSend', 'nothing to send');
   if (lock?.leftOut !== undefined && pill.type !== 'not-kept' && pill.type !== 'together')
-    return { icon: 'alone', tone: 'waiting', word: 'No access', detail: 'needs a new link' };
+    return {
+      icon: 'alone',
+      tone: 'waiting',
+      word: t('pill.noAccess', 'No access'),
+      detail: t('pill.needsNewLink', 'needs a new link'),
+    };
   if (lock?.leftBehind !== undefined && pill.type !== 'not-kept') {
     const { name, acceptedBy } = lock.leftBehind;
     if (acceptedBy !== undefined)
       return {
         icon: 'alone',
         tone: 'waiting',
-        word: 'The others left this copy',
-        detail: 'needs a new link',
+        word: t('pill.othersLeftCopy', 'The others left this copy'),
+        detail: t('pill.needsNewLink', 'needs a new link'),
       };
     if (pill.type === 'alone')
       return {
         icon: 'alone',
         tone: 'waiting',
-        word: `${nameOf(name)} continued without this device`,
+        word: t('pill.continuedWithoutDevice', '{name} continued without this device', {
+          name: nameOf(name),
+        }),
         detail: '',
       };
   }
   if (joining && (pill.type === 'only-here' || pill.type === 'alone')) {
-    return { icon: 'search', tone: 'calm', word: 'Looking for the others…', detail: '' };
+    return {
+      icon: 'search',
+      tone: 'calm',
+      word: t('pill.lookingForOthers', 'Looking for the others…'),
+      detail: '',
+    };
   }
   const { verification } = status;
   const isUnproven = verification.type === 'reading' || verification.type === 'refuted';
   if (isUnproven && (pill.type === 'only-here' || pill.type === 'alone')) {
     return status.keeping.type === 'keeping'
       ? keepingWords
-      : { icon: 'keeping', tone: 'calm', word: 'Saved', detail: 'not yet verified' };
+      : {
+          icon: 'keeping',
+          tone: 'calm',
+          word: t('pill.saved', 'Saved'),
+          detail: t('pill.notYetVerified', 'not yet verified'),
+        };
   }
   if (verification.type === 'promised' && pill.type !== 'not-kept' && pill.type !== 'offline')
     return {
       icon: 'keeping',
       tone: verification.isStalled ? 'waiting' : 'calm',
-      word: 'Not yet verified',
-      detail: verification.isStalled ? 'waiting for history' : 'getting history',
+      word: t('pill.notYetVerifiedLabel', 'Not yet verified'),
+      detail: verification.isStalled
+        ? t('pill.waitingForHistory', 'waiting for history')
+        : t('pill.gettingHistory', 'getting history'),
     };
   switch (pill.type) {
     case 'not-kept':
       return {
         icon: 'warning',
         tone: 'broken',
-        word: `Not saved: ${notKeptReason(pill.reason)}`,
+        word: notSaved(pill.reason),
         detail: '',
       };
     case 'offline':
       return pill.changes === 0
-        ? { icon: 'offline', tone: 'waiting', word: 'Offline', detail: idle }
+        ? { icon: 'offline', tone: 'waiting', word: t('pill.offline.offline', 'Offline'), detail: idle }
         : {
             icon: 'offline',
             tone: 'waiting',
-            word: `Offline · ${changesOf(pill.changes)} saved here`,
+            word: t(
+              'pill.offline.offlineChangeChanges',
+              'Offline · {changes, plural, one {{changes} change} other {{changes} changes}} saved here',
+              { changes: pill.changes },
+            ),
             detail: '',
           };
     case 'only-here':
       if (pill.keeping) return keepingWords;
-      return { icon: 'single', tone: 'safe', word: 'Saved on this device', detail: '' };
+      return {
+        icon: 'single',
+        tone: 'safe',
+        word: t('pill.onlyHere.word', 'Saved on this device'),
+        detail: '',
+      };
     case 'alone':
       if (status.keeping.type === 'keeping') return keepingWords;
       return pill.changes === 0
-        ? { icon: 'alone', tone: 'calm', word: 'Nobody else online', detail: idle }
+        ? {
+            icon: 'alone',
+            tone: 'calm',
+            isAlone: true,
+            word: t('pill.alone.word', 'Nobody else online'),
+            detail: idle,
+          }
         : {
             icon: 'alone',
             tone: 'waiting',
-            word: 'Nobody else online',
-            detail: `${changesOf(pill.changes)} to send`,
+            isAlone: true,
+            word: t('pill.alone.word', 'Nobody else online'),
+            detail: t(
+              'pill.alone.detail',
+              '{changes, plural, one {{changes} change} other {{changes} changes}} to send',
+              { changes: pill.changes },
+            ),
           };
     case 'together':
       if (pill.keeping) return keepingWords;
       return {
         icon: 'kept',
         tone: 'safe',
-        word: 'Saved',
+        word: t('pill.together.word', 'Saved'),
         detail: onDevices(pill),
       };
     default:
@@ -120,26 +167,31 @@ export function pillWords(status: SyncStatus, joining = false, { isReader, lock 
   }
 }
 
-const keepingWords: PillWords = { icon: 'keeping', tone: 'calm', word: 'Saving…', detail: '' };
+const keepingWords: PillWords = {
+  icon: 'keeping',
+  tone: 'calm',
+  word: t('pill.keeping.word', 'Saving…'),
+  detail: '',
+};
 
 /** Stands above what the pill rests on. */
-export const evidenceTitle = 'Where your work is';
+export const evidenceTitle = t('pill.evidenceTitle', 'Where your work is');
 
 export type NotKeptReason = Extract<Keeping, { type: 'not-kept' }>['reason'];
 
-export function notKeptReason(reason: NotKeptReason): string {
+function notSaved(reason: NotKeptReason): string {
   switch (reason) {
     case 'full':
-      return 'this disk is full';
+      return t('pill.notSaved.full', 'Not saved: this disk is full');
     case 'outdated':
-      return 'a newer version is open in another tab';
+      return t('pill.notSaved.outdated', 'Not saved: a newer version is open in another tab');
     case 'closed':
-      return 'the browser closed the storage';
+      return t('pill.notSaved.closed', 'Not saved: the browser closed the storage');
     case 'disconnected':
     case 'failed':
-      return 'the disk doesn’t answer';
+      return t('pill.notSaved.failed', 'Not saved: the disk doesn’t answer');
     case 'crowded':
-      return 'this space is full';
+      return t('pill.notSaved.crowded', 'Not saved: this space is full');
     default:
       return assertNever(reason);
   }

@@ -42,7 +42,7 @@ export const styles = css`
     min-height: 32px;
     padding: 4px 10px;
     border-radius: var(--radius);
-    text-align: left;
+    text-align: start;
   }
   [role='menuitem'] .icon {
     width: 16px;

@@ -12,7 +12,7 @@ export const styles = css`
     border-radius: var(--radius);
     font-size: 14px;
     color: var(--ink-2);
-    white-space: nowrap;
+    text-align: start;
   }
   /* A fixed place for the thumb on a ground that says on or off by more than its hue. */
   .track {

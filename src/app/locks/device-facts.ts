@@ -7,20 +7,20 @@ import { shownTitleOf } from '../documents/deleted-documents.ts';
 import { isDrawnName } from '../people/first-profile.ts';
 import { isAlwaysOn } from '../session/devices.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { knownName } from './names.ts';
+import { storedName, knownName } from './names.ts';
 import type { Listed } from './staying.ts';
-import { words as all } from './words.ts';
-
-const words = all.newLock;
+import { words, type EditedPlace } from './new-lock-words.ts';
+import { whenOf } from '../../ui/format.ts';
 
 export function listedOf(session: SpaceSession, candidate: Candidate, isLate: boolean): Listed {
   const { deviceId } = candidate;
   const name = knownName(session, deviceId);
+  const stored = storedName(session, deviceId);
   const met = session.met().get(deviceId);
   return {
     ...candidate,
     name,
-    isNamed: name !== undefined && name !== 'Someone' && !isDrawnName(name),
+    isNamed: stored !== undefined && stored !== 'Someone' && !isDrawnName(stored),
     isMet: met !== undefined || session.status().peers.some(peer => peer.deviceId === deviceId),
     isOurs: session.group.ours.includes(deviceId),
     isAlwaysOn: isAlwaysOn(session, deviceId),
@@ -33,23 +33,26 @@ export function listedOf(session: SpaceSession, candidate: Candidate, isLate: bo
 /** When and by which link it came, and what it last wrote. */
 export function factsOf(session: SpaceSession, one: Listed, nowMs: number): readonly [string, string] {
   const { link, lastEdit } = one;
-  const maker = (deviceId: DeviceId): string =>
-    deviceId === session.deviceId ? words.yourLink : words.linkOf(knownName(session, deviceId));
+  const when = whenOf(one.firstMs, nowMs);
+  const byLinkOf = (deviceId: DeviceId): string =>
+    deviceId === session.deviceId
+      ? words.came.byYourLink(when)
+      : words.came.byLinkOf(when, knownName(session, deviceId));
   const came = [
-    words.came(one.firstMs, link === undefined ? words.firstLink : maker(link.deviceId), nowMs),
+    link === undefined ? words.came.byFirstLink(when) : byLinkOf(link.deviceId),
     one.isMet ? words.lastSeen(one.lastMs, nowMs) : words.neverMet,
     ...(one.isOurs ? [words.yours] : []),
     ...(one.isAlwaysOn ? [words.alwaysOn] : []),
   ];
   const wrote =
-    lastEdit && words.wrote(lastEdit.text, documentName(session, lastEdit), lastEdit.wallMs, nowMs);
+    lastEdit && words.wrote(lastEdit.text, placeOf(session, lastEdit), whenOf(lastEdit.wallMs, nowMs));
   return [came.join(' · '), wrote ?? words.wroteNothing];
 }
 
-function documentName(session: SpaceSession, { documentId }: NonNullable<Candidate['lastEdit']>): string {
-  if (documentId === catalogueIdOf(nobleCrypto, session.spaceId)) return words.theList;
+function placeOf(session: SpaceSession, { documentId }: NonNullable<Candidate['lastEdit']>): EditedPlace {
+  if (documentId === catalogueIdOf(nobleCrypto, session.spaceId)) return { place: 'list', title: '' };
   const { documents, removed } = readCatalogue(session.catalogue.document, session.firstPage);
   const entry = [...documents, ...removed].find(one => one.documentId === documentId);
-  if (entry === undefined) return words.aDocument;
-  return `“${shownTitleOf(session, entry)}”`;
+  if (entry === undefined) return { place: 'unknown', title: '' };
+  return { place: 'document', title: shownTitleOf(session, entry) };
 }

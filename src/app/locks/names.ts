@@ -7,19 +7,26 @@ import { Naming } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { words } from './words.ts';
 import { nameOf } from '../../ui/names.ts';
+import { englishName } from '../../base/stored-names.ts';
 
 /** Undefined: neither has a name for it. */
-export function knownName(session: SpaceSession, deviceId: DeviceId | undefined): string | undefined {
+export function storedName(session: SpaceSession, deviceId: DeviceId | undefined): string | undefined {
   const name = deviceId && new Naming(session).chosenName(deviceId)?.trim();
-  if (name !== undefined && name !== '') return nameOf(name);
+  if (name !== undefined && name !== '') return englishName(name);
   const { lock, offer } = session.lockState() ?? {};
   const signed = [lock, offer].find(one => one?.deviceId === deviceId)?.name.trim();
   return signed === '' ? undefined : signed;
 }
 
+/** `storedName` as it is drawn. */
+export function knownName(session: SpaceSession, deviceId: DeviceId | undefined): string | undefined {
+  const name = storedName(session, deviceId);
+  return name && nameOf(name);
+}
+
 /** The signer of a lock that an admin may not have made. The name in it proves nothing. */
 export const signerOf = (session: SpaceSession, { deviceId, name }: LockSigner): string =>
-  new Naming(session).label(deviceId, nameOf(name), 'takeover');
+  nameOf(new Naming(session).label(deviceId, englishName(name), 'takeover'));
 
 /** For a sentence: the names, then "you", then how many have none. */
 export function namesOf(session: SpaceSession, devices: readonly DeviceId[]): readonly string[] {

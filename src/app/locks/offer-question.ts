@@ -10,6 +10,7 @@ import { knownName, namesOf, namesOfRemoved, signerOf } from './names.ts';
 import { notices, words } from './notice-words.ts';
 import { words as all } from './words.ts';
 import { deviceLabel } from '../people/device-name.ts';
+import { kindName } from '../people/kind-words.ts';
 
 interface OfferQuestion {
   readonly text: NoticeText;
@@ -62,7 +63,7 @@ export function offerQuestion(session: SpaceSession, offer: Offer, lastWrites: L
     .filter(deviceId => !staying.includes(deviceId) && !lost.some(one => one.deviceId === deviceId));
   // The question covers every device that goes, so that a report of a loss cannot hide a removal.
   const out = [
-    ...lost.map(one => all.deviceOf(ownerOf(one) ?? who, one.kind)),
+    ...lost.map(one => all.deviceOf(ownerOf(one) ?? who, kindName(one.kind))),
     ...namesOfRemoved(session, others, staying),
   ];
   const count = lost.length + others.length;

@@ -18,6 +18,8 @@ import { makeLock } from './new-lock.ts';
 import { words as all } from './words.ts';
 import { styles } from './ws-access.styles.ts';
 import { isAdmin } from './admins.ts';
+import { errorText } from '../status/error-words.ts';
+import { words as newLock } from './new-lock-words.ts';
 
 const words = all.access;
 
@@ -33,7 +35,7 @@ export class WsAccess extends LitElement {
   @property({ attribute: false }) opened = 0;
   @state() private kind: LinkKind = 'edit';
   @state() private isLocking = false;
-  @state() private failure = '';
+  @state() private failure: TemplateResult | string = '';
   readonly #locks = new LocksController(this);
   /** Empty: there is none of this kind. */
   #link = '';
@@ -76,7 +78,7 @@ export class WsAccess extends LitElement {
       if (refusal !== undefined) this.failure = all.refused[refusal];
     } catch (error) {
       console.error(error);
-      this.failure = all.failedBecause(error);
+      this.failure = errorText(error);
     }
     this.isLocking = false;
   }
@@ -92,14 +94,14 @@ export class WsAccess extends LitElement {
     if (lock?.isSeveral === true) return says(words.several);
     if (session.awaitedSince !== undefined || role !== 'writer') return says(words.notYet);
     if (this.#isUnchosen) return says(words.choose);
-    if (!mayLock && founder !== undefined) return says(words.ask(knownName(session, founder) ?? all.founder));
+    if (!mayLock && founder !== undefined) return says(words.ask(knownName(session, founder)));
     const allow = (): void => {
       if (mayLock) void this.#allowReading(session, locks);
       else tell(this, 'lock-asked', { type: 'reading' });
     };
     return html`${says(words.needsLock)}
       <button type="button" class="button primary" aria-disabled=${this.isLocking} @click=${allow}>
-        ${this.isLocking ? all.newLock.busy : mayLock ? words.allow : words.allowAsOffer}
+        ${this.isLocking ? newLock.busy : mayLock ? words.allow : words.allowAsOffer}
       </button>
       <p class="failure">${this.failure}</p>`;
   }
@@ -133,7 +135,7 @@ declare global {
     'ws-access': WsAccess;
   }
   interface HTMLElementEventMap {
-    /** `link` is empty if there is none. The first words of `meaning` are strong. */
-    'link-chosen': CustomEvent<{ readonly link: string; readonly meaning: readonly string[] }>;
+    /** `link` is empty if there is none. `meaning` is for a template. */
+    'link-chosen': CustomEvent<{ readonly link: string; readonly meaning: readonly unknown[] }>;
   }
 }

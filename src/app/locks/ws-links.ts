@@ -34,7 +34,9 @@ export class WsLinks extends LitElement {
     const [maker] = deviceId === undefined ? [] : namesOf(session, [deviceId]);
     const unused = maker === undefined ? words.canEdit : words.unused;
     return html`<li>
-      <p>${maker === undefined ? words.first : words.madeBy(maker, wallMs)}</p>
+      <p>
+        ${maker === undefined ? words.first : deviceId === session.deviceId ? words.madeByYou(wallMs) : words.madeBy(maker, wallMs)}
+      </p>
       <p class="line">${entered.length === 0 ? unused : words.usedBy(namesOf(session, entered))}</p>
     </li>`;
   }

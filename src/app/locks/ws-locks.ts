@@ -29,6 +29,7 @@ import { notices, words, type EarlierLinks } from './notice-words.ts';
 import { offerQuestion, type LastWrites } from './offer-question.ts';
 import { noticeText, type NoticeText } from '../status/notice-text.ts';
 import { deviceLabel } from '../people/device-name.ts';
+import { kindName } from '../people/kind-words.ts';
 
 /** A link is mostly confirmed with the first device that is met. */
 const enteringMs = 10_000;
@@ -218,7 +219,7 @@ export class WsLocks extends LitElement {
     const { deviceId, kind, by } = report;
     const name = nameOf(knownName(session, by) ?? '');
     const owner = nameOf(knownName(session, deviceId) ?? '');
-    const device = [all.deviceOf(owner, kind)];
+    const device = [all.deviceOf(owner, kindName(kind))];
     const keep = (): void => void dismissReports(parts, deviceId).catch(console.error);
     const remove = (): void =>
       void this.#ask({ type: 'remove', device: deviceId, name: owner, isLost: true });

@@ -40,8 +40,9 @@ import { showModal } from '../../ui/back.ts';
 import { isAdmin, type AdminQuestion } from './admins.ts';
 import { guestLinksWarning } from '../documents/guest-links.ts';
 import { deviceLabel } from '../people/device-name.ts';
-
-const words = all.newLock;
+import { errorText } from '../status/error-words.ts';
+import { wholeListOf } from '../../ui/format.ts';
+import { words } from './new-lock-words.ts';
 
 export type LockQuestion =
   /** `isLost`: only this device goes, and its person's others stay. */
@@ -69,7 +70,7 @@ export class WsNewLock extends LitElement {
   @state() private rows: readonly Row[] | undefined;
   /** What the person has said, over what is proposed. */
   @state() private chosen: ReadonlyMap<DeviceId, boolean> = new Map();
-  @state() private failure = '';
+  @state() private failure: TemplateResult | string = '';
   /** By fingerprint: what the person has said about a recovery code. */
   @state() private keptCodes: ReadonlyMap<string, boolean> = new Map();
   @state() private withdrawsAtOnce = false;
@@ -166,7 +167,7 @@ export class WsNewLock extends LitElement {
       this.rows = rows.sort((a, b) => rank(a) - rank(b) || (a.name ?? '').localeCompare(b.name ?? ''));
     } catch (error) {
       console.error(error);
-      this.failure = all.failedBecause(error);
+      this.failure = errorText(error);
     }
   }
 
@@ -270,13 +271,13 @@ export class WsNewLock extends LitElement {
     const { founder } = locks.state;
     const name = knownName(session, founder);
     const isOld = founder === undefined;
-    const admins = locks.state.admins && namesOf(session, locks.state.admins).join(' or ');
+    const admins = locks.state.admins && wholeListOf(namesOf(session, locks.state.admins), 'or');
     const takeOver = (): void => {
       void this.#choose(asked);
       this.dialog.focus();
     };
-    return html`<h2 id="title">${isOld ? said.oldTitle : said.title(admins ?? name ?? all.founder)}</h2>
-      <p id="about">${isOld ? said.old : said.about(admins ?? name ?? all.founder)}</p>
+    return html`<h2 id="title">${isOld ? said.oldTitle : said.title(admins ?? name)}</h2>
+      <p id="about">${isOld ? said.old : said.about(admins ?? name)}</p>
       ${isOld ? nothing : html`<p class="quiet">${said.lost}</p>`}
       <div class="choices">
         <button type="button" class="button ${isOld ? '' : 'quiet'}" @click=${takeOver}>

@@ -31,8 +31,8 @@ export class WsUnshared extends LitElement {
       }
       blockquote {
         margin: 4px 0;
-        padding-left: 12px;
-        border-left: 2px solid var(--line);
+        padding-inline-start: 12px;
+        border-inline-start: 2px solid var(--line);
         white-space: pre-wrap;
       }
     `,

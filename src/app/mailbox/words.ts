@@ -2,47 +2,108 @@
 import type { SyncStatus } from '../../replica/status.ts';
 import type { FileLeftOut, MailboxFailure, MailboxStatus } from '../../space/mailbox/mailbox.ts';
 import { promisesOf } from '../../space/mailbox/promises.ts';
-import { onDevices, type PillWords, type Tone } from '../../ui/pill-words.ts';
+import { type PillWords, type Tone } from '../../ui/pill-words.ts';
 import { listOf } from '../../ui/format.ts';
+import { t } from '../../ui/messages.ts';
 
 export const words = {
-  label: 'Keep an encrypted copy on the server',
-  proposed: 'People can then open the link while you’re away.',
-  onlyWhileOpen: 'They can open it only while you or another member has this space open.',
-  lockRefused:
+  label: t('mailbox.label', 'Keep an encrypted copy on the server'),
+  proposed: t('mailbox.proposed', 'People can then open the link while you’re away.'),
+  onlyWhileOpen: t(
+    'mailbox.onlyWhileOpen',
+    'They can open it only while you or another member has this space open.',
+  ),
+  lockRefused: t(
+    'mailbox.lockRefused',
     'The server had no room for the change of access. Members who are away get it once they’re online with one of you.',
-  hasCopy: (who: string, count: number): string => `${who} ${count === 1 ? 'has' : 'have'} a copy.`,
-  gettingCopy: (who: string, count: number): string => `${who} ${count === 1 ? 'is' : 'are'} getting a copy…`,
-  noCopy: 'Nobody else has a copy yet.',
+  ),
+  hasCopy: (who: string, count: number): string =>
+    t('mailbox.hasCopy', '{who} {count, plural, one {has} other {have}} a copy.', { who, count }),
+  gettingCopy: (who: string, count: number): string =>
+    t('mailbox.gettingCopy', '{who} {count, plural, one {is} other {are}} getting a copy…', { who, count }),
+  noCopy: t('mailbox.noCopy', 'Nobody else has a copy yet.'),
 } as const;
 
 /** While an admin's offer is open. */
 export const paused = {
-  pill: { icon: 'warning', tone: 'waiting', word: 'Not sent', detail: 'until you answer the question' },
-  sentence: 'Your changes stay on this device until you answer the question about access.',
+  pill: {
+    icon: 'warning',
+    tone: 'waiting',
+    word: t('mailbox.paused.pill.word', 'Not sent'),
+    detail: t('mailbox.paused.pill.detail', 'until you answer the question'),
+  },
+  sentence: t(
+    'mailbox.paused.sentence',
+    'Your changes stay on this device until you answer the question about access.',
+  ),
 } as const;
 
 /** For the pill, and as a sentence. */
 const failures: Readonly<Record<MailboxFailure, readonly [short: string, sentence: string]>> = {
   'mailbox-full': [
-    'no room on the server',
-    'This space has used up its room on the server. The person who runs it can raise the limit.',
+    t('mailbox.failures.mailboxFull.noRoomOn', 'no room on the server'),
+    t(
+      'mailbox.failures.mailboxFull.spaceHasUsed',
+      'This space has used up its room on the server. The person who runs it can raise the limit.',
+    ),
   ],
-  'address-full': ['server limit reached', 'People on your network have used up their room on the server.'],
-  'host-full': ['the server is full', 'The server has no room left.'],
-  rate: ['the server is busy', 'The server is busy. Trying again.'],
+  'address-full': [
+    t('mailbox.failures.addressFull.serverLimitReached', 'server limit reached'),
+    t(
+      'mailbox.failures.addressFull.peopleOnYour',
+      'People on your network have used up their room on the server.',
+    ),
+  ],
+  'host-full': [
+    t('mailbox.failures.hostFull.serverFull', 'the server is full'),
+    t('mailbox.failures.hostFull.serverHasNo', 'The server has no room left.'),
+  ],
+  rate: [
+    t('mailbox.failures.rate.serverBusy', 'the server is busy'),
+    t('mailbox.failures.rate.serverBusyTrying', 'The server is busy. Trying again.'),
+  ],
   'too-large': [
-    'too large for the server',
-    'The server, or a proxy in front of it, refuses an upload this large.',
+    t('mailbox.failures.tooLarge.tooLargeFor', 'too large for the server'),
+    t(
+      'mailbox.failures.tooLarge.serverOrProxy',
+      'The server, or a proxy in front of it, refuses an upload this large.',
+    ),
   ],
-  disk: ['the server can’t save', 'The server can’t save right now. Trying again.'],
-  unreachable: ['the server doesn’t answer', 'The server doesn’t answer. Trying again.'],
-  'not-offered': ['not on the server', 'This server no longer keeps copies.'],
-  locked: ['not on the server', 'This device has no access to the server’s new copy.'],
-  'unseen-lock': ['not on the server', 'Access to this space is changing. Trying again.'],
-  malformed: ['the server refuses', 'The server doesn’t understand this version’s uploads.'],
-  signature: ['the server refuses', 'The server doesn’t accept this device’s signature.'],
-  'not-owner': ['the server refuses', 'The server doesn’t accept this device’s signature.'],
+  disk: [
+    t('mailbox.failures.disk.serverCantSave', 'the server can’t save'),
+    t('mailbox.failures.disk.serverCantSaveRight', 'The server can’t save right now. Trying again.'),
+  ],
+  unreachable: [
+    t('mailbox.failures.unreachable.serverDoesntAnswer', 'the server doesn’t answer'),
+    t('mailbox.failures.unreachable.serverDoesntAnswerTrying', 'The server doesn’t answer. Trying again.'),
+  ],
+  'not-offered': [
+    t('mailbox.failures.notOffered.notOnServer', 'not on the server'),
+    t('mailbox.failures.notOffered.serverNoLonger', 'This server no longer keeps copies.'),
+  ],
+  locked: [
+    t('mailbox.failures.locked.notOnServer', 'not on the server'),
+    t('mailbox.failures.locked.deviceHasNo', 'This device has no access to the server’s new copy.'),
+  ],
+  'unseen-lock': [
+    t('mailbox.failures.unseenLock.notOnServer', 'not on the server'),
+    t('mailbox.failures.unseenLock.accessSpaceChanging', 'Access to this space is changing. Trying again.'),
+  ],
+  malformed: [
+    t('mailbox.failures.malformed.serverRefuses', 'the server refuses'),
+    t(
+      'mailbox.failures.malformed.serverDoesntUnderstand',
+      'The server doesn’t understand this version’s uploads.',
+    ),
+  ],
+  signature: [
+    t('mailbox.failures.signature.serverRefuses', 'the server refuses'),
+    t('mailbox.failures.signature.serverDoesntAccept', 'The server doesn’t accept this device’s signature.'),
+  ],
+  'not-owner': [
+    t('mailbox.failures.notOwner.serverRefuses', 'the server refuses'),
+    t('mailbox.failures.notOwner.serverDoesntAccept', 'The server doesn’t accept this device’s signature.'),
+  ],
 };
 
 /** `isCutOff`: a link is switched off in the network view. The server would carry changes around the cut. */
@@ -54,9 +115,18 @@ function troubleOf({
   isCutOff,
 }: ShownStatus): readonly [short: string, sentence: string] {
   if (isCutOff === true && failure === 'unreachable')
-    return ['server copy paused', 'It’s paused until you switch the link back on in the network view.'];
+    return [
+      t('mailbox.troubleOf.serverCopyPaused', 'server copy paused'),
+      t(
+        'mailbox.troubleOf.pausedUntilYou',
+        'It’s paused until you switch the link back on in the network view.',
+      ),
+    ];
   if (localError !== undefined)
-    return ['an error on this device', `Something went wrong on this device (${localError}). Trying again.`];
+    return [
+      t('mailbox.troubleOf.errorOnDevice', 'an error on this device'),
+      t('mailbox.troubleOf.somethingWentWrong', 'Something went wrong on this device. Trying again.'),
+    ];
   return failure === undefined ? ['', ''] : failures[failure];
 }
 
@@ -69,16 +139,27 @@ export interface MailboxWords {
 const fileNamesMax = 3;
 
 const fileReasons: Readonly<Record<FileLeftOut['reason'], string>> = {
-  sending: 'being sent',
-  'too-large': 'too large',
-  'no-room': 'no room',
-  'not-here': 'not on this device',
+  sending: t('mailbox.fileReasons.sending', 'being sent'),
+  'too-large': t('mailbox.fileReasons.tooLarge', 'too large'),
+  'no-room': t('mailbox.fileReasons.noRoom', 'no room'),
+  'not-here': t('mailbox.fileReasons.notHere', 'not on this device'),
 };
 
 function filesSentence(files: readonly FileLeftOut[]): string {
-  const named = files.slice(0, fileNamesMax).map(({ name, reason }) => `“${name}” (${fileReasons[reason]})`);
-  const more = files.length > fileNamesMax ? [`${String(files.length - fileNamesMax)} more`] : [];
-  return `Others get ${listOf([...named, ...more])} only while a device that has ${files.length === 1 ? 'it' : 'them'} is online.`;
+  const named = files
+    .slice(0, fileNamesMax)
+    .map(({ name, reason }) =>
+      t('mailbox.leftOutFile', '“{name}” ({reason})', { name, reason: fileReasons[reason] }),
+    );
+  const more =
+    files.length > fileNamesMax
+      ? [t('mailbox.files.more', '{count} more', { count: files.length - fileNamesMax })]
+      : [];
+  return t(
+    'mailbox.files',
+    'Others get {files} only while a device that has {count, plural, one {it} other {them}} is online.',
+    { files: listOf([...named, ...more]), count: files.length },
+  );
 }
 
 /** Of a mailbox that is on. */
@@ -88,54 +169,97 @@ export function mailboxWords(status: ShownStatus, isReader: boolean): MailboxWor
   if (isCurrent && isIncomplete)
     return {
       tone: 'waiting',
-      strong: 'Someone’s changes are missing.',
-      rest: 'The server was full, or doesn’t have them. They arrive when their author is back and it has room, or when you’re online together. Yours are on the server.',
+      strong: t('mailbox.someonesChangesMissing', 'Someone’s changes are missing.'),
+      rest: t(
+        'mailbox.serverWasFull',
+        'The server was full, or doesn’t have them. They arrive when their author is back and it has room, or when you’re online together. Yours are on the server.',
+      ),
     };
   if (isCurrent && files.length > 0)
     return {
       tone: 'waiting',
-      strong: 'Documents are on the server, but not every attached file is.',
+      strong: t('mailbox.documentsOnServer', 'Documents are on the server, but not every attached file is.'),
       rest: `${filesSentence(files)} ${trouble}`.trim(),
     };
   if (isCurrent)
     return {
       tone: 'safe',
-      strong: 'Everything is on the server.',
-      rest: promisesOf(status).canClose ? 'You can close this device.' : trouble,
+      strong: t('mailbox.everythingOnServer', 'Everything is on the server.'),
+      rest: promisesOf(status).canClose ? t('mailbox.youCanClose', 'You can close this device.') : trouble,
     };
   if (failure !== undefined)
     return {
       tone: 'waiting',
-      strong: 'Not everything is on the server.',
-      rest: `${trouble} Until then, others get the rest only while a member has this space open.`,
+      strong: t('mailbox.notEverythingOn', 'Not everything is on the server.'),
+      rest: t(
+        'mailbox.untilThenOthers',
+        '{trouble} Until then, others get the rest only while a member has this space open.',
+        { trouble },
+      ),
     };
   return isReader
     ? {
         tone: 'calm',
-        strong: 'The newest changes aren’t on the server yet.',
-        rest: 'Those who can edit put them there.',
+        strong: t('mailbox.newestChangesArent', 'The newest changes aren’t on the server yet.'),
+        rest: t('mailbox.thoseWhoCan', 'Those who can edit put them there.'),
       }
-    : { tone: 'calm', strong: 'Sending to the server…', rest: 'Keep this tab open for a moment.' };
+    : {
+        tone: 'calm',
+        strong: t('mailbox.sendingServer', 'Sending to the server…'),
+        rest: t('mailbox.keepTabOpen', 'Keep this tab open for a moment.'),
+      };
 }
 
 /** The pill's words, with what the mailbox adds. It is no device, so the count of devices stays. */
 export function withMailbox(said: PillWords, { pill, copies }: SyncStatus, status: ShownStatus): PillWords {
   const { isOn, isCurrent, isIncomplete, failure } = status;
-  const isAtRest = ['kept', 'single'].includes(said.icon) || said.word === 'Nobody else online';
+  const isAtRest = ['kept', 'single'].includes(said.icon) || said.isAlone === true;
   if (!isOn || !isAtRest) return said;
-  const devices = pill.type === 'only-here' ? 'on this device' : onDevices(copies);
+  const isOnlyHere = pill.type === 'only-here';
+  const { holding, known } = copies;
   if (isCurrent && isIncomplete)
     return {
       icon: 'warning',
       tone: 'waiting',
-      word: 'Saved',
-      detail: `${devices}; the server is missing others’ changes`,
+      word: t('mailbox.pill.word', 'Saved'),
+      detail: t(
+        'mailbox.pill.incomplete',
+        '{isOnlyHere, select, true {on this device} other {on {holding} of {known, plural, one {# device} other {# devices}}}}; the server is missing others’ changes',
+        { isOnlyHere, holding, known },
+      ),
     };
   if (isCurrent)
-    return { icon: 'kept', tone: 'safe', word: 'Saved', detail: `${devices}, and on the server` };
+    return {
+      icon: 'kept',
+      tone: 'safe',
+      word: t('mailbox.pill.word', 'Saved'),
+      detail: t(
+        'mailbox.pill.onDeviceServer',
+        '{isOnlyHere, select, true {on this device} other {on {holding} of {known, plural, one {# device} other {# devices}}}}, and on the server',
+        { isOnlyHere, holding, known },
+      ),
+    };
   if (failure !== undefined)
-    return { icon: 'warning', tone: 'waiting', word: 'Saved', detail: `${devices}; ${troubleOf(status)[0]}` };
+    return {
+      icon: 'warning',
+      tone: 'waiting',
+      word: t('mailbox.pill.word', 'Saved'),
+      detail: t(
+        'mailbox.pill.onDevice',
+        '{isOnlyHere, select, true {on this device} other {on {holding} of {known, plural, one {# device} other {# devices}}}}; {trouble}',
+        { isOnlyHere, holding, known, trouble: troubleOf(status)[0] },
+      ),
+    };
   return pill.type === 'together'
     ? said
-    : { icon: 'single', tone: 'calm', word: 'Saved', detail: `${devices}, not yet on the server` };
+    : {
+        icon: 'single',
+        tone: 'calm',
+        word: t('mailbox.pill.word', 'Saved'),
+        detail: t(
+          'mailbox.pill.onDeviceNot',
+          '{isOnlyHere, select, true {on this device} other {on {holding} of {known, plural, one {# device} other {# devices}}}}, not yet on the server',
+          { isOnlyHere, holding, known },
+        ),
+      };
 }

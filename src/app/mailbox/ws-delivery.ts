@@ -12,6 +12,8 @@ import type { DeviceView } from '../session/devices.ts';
 import type { MailboxSession } from '../session/mailbox-session.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { mailboxWords, words, type MailboxWords } from './words.ts';
+import { wholeListOf } from '../../ui/format.ts';
+import { errorDetails } from '../status/error-details.ts';
 
 const styles = css`
   :host {
@@ -38,7 +40,7 @@ const styles = css`
 `;
 
 const namesOf = (devices: readonly DeviceView[]): string =>
-  new Intl.ListFormat('en').format(devices.map(({ profile }) => nameOf(profile.name)));
+  wholeListOf(devices.map(({ profile }) => nameOf(profile.name)));
 
 /** Only of devices that have said so: this tab does not know what the others hold. */
 function copiesWords({ devices }: SessionView): string {
@@ -111,7 +113,10 @@ function stateOf({ view: status }: MailboxSession, view: SessionView): TemplateR
   const calm = status.isOn ? icons.keeping : icons.alone;
   const icon = { safe: icons.kept, waiting: icons.warning, broken: icons.warning, calm }[tone];
   return html`<span class=${tone}>${icon}</span>
-    <p><b>${strong}</b> ${rest} ${status.isLockRefused ? words.lockRefused : ''}</p>`;
+    <div>
+      <p><b>${strong}</b> ${rest} ${status.isLockRefused ? words.lockRefused : ''}</p>
+      ${errorDetails(status.localError)}
+    </div>`;
 }
 
 declare global {

@@ -30,7 +30,7 @@ test('bytes have at most three digits', () => {
     '31 kB',
     '999 kB',
     '2.4 MB',
-    '1000 GB',
+    '1,000 GB',
   ]);
 });
 

@@ -4,8 +4,8 @@ import type { GroupStanding, GroupView } from '../../replica/group/view.ts';
 import type { PeerStatus } from '../../replica/status.ts';
 import type { Relayed } from '../session/network-session.ts';
 import type { Tone } from '../../ui/pill-words.ts';
-import { changesOf } from '../../ui/quantities.ts';
-import { wholeDuration } from '../../ui/format.ts';
+import { numberOf, wholeDuration } from '../../ui/format.ts';
+import { t } from '../../ui/messages.ts';
 
 /** `cut`: this link is switched off here. `off`: the whole tab is. */
 export type LinkState = 'connected' | 'silent' | 'gone' | 'cut' | 'off';
@@ -26,32 +26,75 @@ export function linkWords(peer: PeerStatus, online: boolean, relayed?: Relayed):
   const state = stateOf(peer, online);
   switch (state) {
     case 'connected':
-      if (relayed === 'slowed') return { state, tone: 'waiting', words: 'Relayed, slowed' };
-      return { state, tone: 'safe', words: relayed === undefined ? 'Connected' : 'Relayed' };
+      if (relayed === 'slowed')
+        return {
+          state,
+          tone: 'waiting',
+          words: t('network.link.connected.relayedSlowed', 'Relayed, slowed'),
+        };
+      return {
+        state,
+        tone: 'safe',
+        words:
+          relayed === undefined
+            ? t('network.link.connected.connected', 'Connected')
+            : t('network.link.connected.relayed', 'Relayed'),
+      };
     case 'silent':
-      return { state, tone: 'waiting', words: `Silent ${wholeDuration(peer.silentMs)}` };
+      return {
+        state,
+        tone: 'waiting',
+        words: t('network.link.silent', 'Silent {duration}', { duration: wholeDuration(peer.silentMs) }),
+      };
     case 'gone':
-      if (peer.state === 'through') return { state, tone: 'calm', words: 'Through others' };
+      if (peer.state === 'through')
+        return { state, tone: 'calm', words: t('network.link.gone.throughOthers', 'Through others') };
       return {
         state,
         tone: 'broken',
-        words: Number.isFinite(peer.silentMs) ? `No link, ${wholeDuration(peer.silentMs)}` : 'No link',
+        words: Number.isFinite(peer.silentMs)
+          ? t('network.link.gone.noLink', 'No link, {duration}', { duration: wholeDuration(peer.silentMs) })
+          : t('network.link.gone.noLinkLabel', 'No link'),
       };
     case 'cut':
-      return { state, tone: 'calm', words: 'Cut here' };
+      return { state, tone: 'calm', words: t('network.link.cut', 'Cut here') };
     case 'off':
-      return { state, tone: 'calm', words: 'Tab is off' };
+      return { state, tone: 'calm', words: t('network.link.off', 'Tab is off') };
     default:
       return assertNever(state);
   }
 }
 
+/** On the map, beside a link that is not connected. */
+export function mapLabel(peer: PeerStatus): string {
+  if (!peer.linkOn) return t('network.mapLabel.cutHere', 'cut here');
+  if (peer.state === 'silent')
+    return t('network.mapLabel.silent', 'silent {duration}', { duration: wholeDuration(peer.silentMs) });
+  if (peer.state === 'through') return t('network.mapLabel.throughOthers', 'through others');
+  return Number.isFinite(peer.silentMs)
+    ? t('network.mapLabel.noLink', 'no link, {duration}', { duration: wholeDuration(peer.silentMs) })
+    : t('network.mapLabel.noLinkLabel', 'no link');
+}
+
 /** A peer's copy compared with ours, as the peer last reported it. */
 export function copyWords({ ahead, behind, state }: Pick<PeerStatus, 'ahead' | 'behind' | 'state'>): string {
   // Peers report what they hold only on direct links.
-  if (state === 'through') return 'Not said here';
-  if (ahead === 0) return behind === 0 ? 'Same as here' : `Lacks ${changesOf(behind)}`;
-  return behind === 0 ? `Has ${changesOf(ahead)} more` : `Lacks ${String(behind)}, has ${String(ahead)} more`;
+  if (state === 'through') return t('network.copy.notSaidHere', 'Not said here');
+  if (ahead === 0)
+    return behind === 0
+      ? t('network.copy.sameAsHere', 'Same as here')
+      : t(
+          'network.copy.lacksChangeChanges',
+          'Lacks {behind, plural, one {{behind} change} other {{behind} changes}}',
+          { behind },
+        );
+  return behind === 0
+    ? t(
+        'network.copy.hasChangeChanges',
+        'Has {ahead, plural, one {{ahead} change} other {{ahead} changes}} more',
+        { ahead },
+      )
+    : t('network.copy.lacksHasMore', 'Lacks {behind}, has {ahead} more', { behind, ahead });
 }
 
 /** The whole picture in one sentence, for people who do not see it. */
@@ -60,12 +103,20 @@ export function meshSentence(
   online: boolean,
   isRelayed: (peer: PeerStatus) => boolean = () => false,
 ): string {
-  if (peers.length === 0) return 'Nobody else has been here yet.';
-  if (!online) return 'This tab is off: no link passes anything.';
+  if (peers.length === 0) return t('network.mesh.nobodyElseHas', 'Nobody else has been here yet.');
+  if (!online) return t('network.mesh.tabOffNo', 'This tab is off: no link passes anything.');
   const connected = peers.filter(peer => stateOf(peer, online) === 'connected');
   const relayed = connected.filter(isRelayed).length;
-  const through = relayed === 0 ? '' : `, ${String(relayed)} relayed by the server`;
-  return `${String(connected.length)} of ${String(peers.length)} links connected${through}.`;
+  return relayed === 0
+    ? t('network.linksConnected', '{connected} of {count} links connected.', {
+        connected: connected.length,
+        count: peers.length,
+      })
+    : t('network.linksRelayed', '{connected} of {count} links connected, {relayed} relayed by the server.', {
+        connected: connected.length,
+        count: peers.length,
+        relayed,
+      });
 }
 
 /** `0 B`, `950 B`, `1.2 kB`, `31 kB`, `2.4 MB`. */
@@ -78,20 +129,25 @@ export function bytesOf(bytes: number): string {
     unit++;
   }
   const digits = unit > 0 && amount < 9.95 ? 1 : 0;
-  return `${amount.toFixed(digits)} ${units[unit] ?? ''}`;
+  return t('network.size', '{amount} {unit, select, kB {kB} MB {MB} GB {GB} other {B}}', {
+    amount: numberOf(amount, digits),
+    unit: units[unit] ?? '',
+  });
 }
 
 /** What a tab does in Raft. A learner has the log but no vote. */
 export function roleWords({ role, votes }: Pick<GroupStanding, 'role' | 'votes'>): string {
   switch (role) {
     case 'leader':
-      return 'Leads';
+      return t('network.role.leader', 'Leads');
     case 'candidate':
-      return 'Stands for election';
+      return t('network.role.candidate', 'Stands for election');
     case 'follower':
-      return votes ? 'Follows, votes' : 'Listens, no vote';
+      return votes
+        ? t('network.role.follower.followsVotes', 'Follows, votes')
+        : t('network.role.follower.listensNoVote', 'Listens, no vote');
     case 'none':
-      return 'Not a member yet';
+      return t('network.role.none', 'Not a member yet');
     default:
       return assertNever(role);
   }
@@ -101,6 +157,14 @@ export function roleWords({ role, votes }: Pick<GroupStanding, 'role' | 'votes'>
 export function groupSentence(group: GroupView | undefined): string {
   if (group === undefined || group.voters.length === 0) return '';
   const { voters, reachable, majority } = group;
-  const there = `${String(reachable)} of ${String(voters.length)} voters reachable`;
-  return reachable >= majority ? there : `${there}, ${String(majority)} needed`;
+  return reachable >= majority
+    ? t('network.votersReachable', '{reachable} of {count} voters reachable', {
+        reachable,
+        count: voters.length,
+      })
+    : t('network.votersNeeded', '{reachable} of {count} voters reachable, {majority} needed', {
+        reachable,
+        count: voters.length,
+        majority,
+      });
 }

@@ -6,8 +6,8 @@ import type { SyncStatus } from '../../replica/status.ts';
 import { appRoot } from '../session/app-root.ts';
 import { othersAmong, pageServers } from '../session/page-servers.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
-import type { Step } from './doctor.ts';
-import { serverSteps, type CheckedServer } from './server-steps.ts';
+import type { Step } from './doctor-words.ts';
+import { serverSteps, type CheckedServer } from './server-words.ts';
 
 const timeoutMs = (): number => questionDeadlineMs(pageServers());
 

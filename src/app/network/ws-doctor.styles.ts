@@ -72,8 +72,8 @@ export const styles = css`
     text-wrap: pretty;
   }
   .action {
-    padding-left: 8px;
-    border-left: 2px solid var(--thread);
+    padding-inline-start: 8px;
+    border-inline-start: 2px solid var(--thread);
     color: var(--ink);
   }
 `;

@@ -11,7 +11,17 @@ import { probeRelay, type RelayProbe } from '../../net/webrtc/relay/probe.ts';
 import { sayingFirst } from '../../net/webrtc/saying-first.ts';
 import { questionDeadlineMs } from '../../net/webrtc/server-round-trips.ts';
 import { pageServers } from '../session/page-servers.ts';
-import { absentStep, networkStep, peerStep, relaySteps, stunStep, type Asked, type Step } from './doctor.ts';
+import {
+  stateWords,
+  words,
+  absentStep,
+  networkStep,
+  peerStep,
+  relaySteps,
+  stunStep,
+  type Asked,
+  type Step,
+} from './doctor-words.ts';
 import { ServerChecks } from './server-checks.ts';
 import { icons } from '../../ui/all-icons.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -22,14 +32,6 @@ const timeoutMs = (): number => questionDeadlineMs(pageServers());
 /** What the links report changes while someone reads. */
 const readEveryMs = 1000;
 const nothingAsked: Asked = { stun: undefined, turn: undefined, relay: undefined };
-
-const stateWords: Readonly<Record<Step['state'], string>> = {
-  checking: 'checking',
-  ok: 'works',
-  warning: 'may be missing',
-  failed: 'does not work',
-  unneeded: 'not needed',
-};
 
 /** Begins when it is shown. */
 @customElement('ws-doctor')
@@ -121,10 +123,10 @@ export class WsDoctor extends LitElement {
   override render(): TemplateResult | typeof nothing {
     const { session } = this;
     if (session === undefined) return nothing;
-    return html`<section aria-label="Connection doctor">
+    return html`<section aria-label=${words.title}>
       <div class="head">
-        <h4>Connection doctor</h4>
-        <button type="button" class="button" @click=${() => this.#askAgain()}>Check again</button>
+        <h4>${words.title}</h4>
+        <button type="button" class="button" @click=${() => this.#askAgain()}>${words.again}</button>
       </div>
       <ol>
         ${this.#steps(session).map(

@@ -16,6 +16,7 @@ import type { LinkState } from './network-words.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { initialsAmong } from '../../ui/names.ts';
 import { styles } from './ws-mesh.styles.ts';
+import { words } from './view-words.ts';
 
 export interface MeshNode {
   readonly id: string;
@@ -145,8 +146,8 @@ export class WsMesh extends LitElement {
       ${link === undefined ? svg`<circle class="ring" r=${radius + 4}/>` : nothing}
       <circle class="disc" r=${radius}/>
       <text class="initials" y="4.5">${initials}</text>
-      <text class="name ${place.name.anchor}" x=${place.name.x} y=${place.name.y}>${link === undefined ? 'You' : shortened(name, lettersMax)}</text>
-      ${leads === undefined || isRing ? nothing : svg`<text class="name" y=${place.name.y + 13}>${link === undefined ? 'lead' : 'leads'}, term ${leads}</text>`}
+      <text class="name ${place.name.anchor}" x=${place.name.x} y=${place.name.y}>${link === undefined ? words.you : shortened(name, lettersMax)}</text>
+      ${leads === undefined || isRing ? nothing : svg`<text class="name" y=${place.name.y + 13}>${link === undefined ? words.youLead(leads) : words.leads(leads)}</text>`}
     </g>`;
   }
 

@@ -26,7 +26,7 @@ export const styles = css`
     scrollbar-color: var(--line) transparent;
   }
   .column + .column {
-    border-left: 1px solid var(--line);
+    border-inline-start: 1px solid var(--line);
   }
   .column:focus-visible {
     outline-offset: -2px;
@@ -42,10 +42,10 @@ export const styles = css`
     font-weight: 600;
   }
   .column:nth-of-type(3) h2 {
-    padding-right: 32px;
+    padding-inline-end: 32px;
   }
   em {
-    margin-left: auto;
+    margin-inline-start: auto;
     font-style: normal;
     font-weight: 400;
     color: var(--ink-3);
@@ -54,7 +54,7 @@ export const styles = css`
     position: absolute;
     z-index: 1;
     top: 4px;
-    right: 6px;
+    inset-inline-end: 6px;
     display: grid;
     place-items: center;
     width: 28px;
@@ -74,7 +74,7 @@ export const styles = css`
   th,
   td {
     padding: 0 8px 0 0;
-    text-align: left;
+    text-align: start;
     font-weight: 400;
   }
   thead {
@@ -93,7 +93,7 @@ export const styles = css`
   .figure {
     font-family: var(--mono);
     font-size: 12px;
-    text-align: right;
+    text-align: end;
     white-space: nowrap;
   }
   thead .figure {
@@ -146,7 +146,7 @@ export const styles = css`
       width: 44px;
       height: 44px;
       top: 0;
-      right: 0;
+      inset-inline-end: 0;
     }
     tbody tr {
       height: 56px;
@@ -165,16 +165,16 @@ export const styles = css`
       padding: 14px 16px;
     }
     .column + .column {
-      border-left: 0;
+      border-inline-start: 0;
       border-top: 1px solid var(--line);
     }
     .column:nth-child(2) h2 {
-      padding-right: 36px;
+      padding-inline-end: 36px;
     }
     .close {
       position: sticky;
       z-index: 1;
-      float: right;
+      float: inline-end;
       margin: 0 0 -44px;
     }
     .column:nth-of-type(3) h2 {

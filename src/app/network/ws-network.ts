@@ -16,6 +16,8 @@ import { NetworkController } from './network-controller.ts';
 import type { Pane, Watched } from './panes/pane.ts';
 import * as all from './panes/panes.ts';
 import { styles } from './ws-network.styles.ts';
+import { wholeListOf } from '../../ui/format.ts';
+import { words } from './view-words.ts';
 
 const panes: readonly (readonly [string, Pane])[] = Object.entries<Pane>(all).sort(
   ([, a], [, b]) => a.place - b.place,
@@ -53,7 +55,7 @@ export class WsNetwork extends LitElement {
       class="grip"
       role="separator"
       tabindex="0"
-      aria-label="Height of the network view"
+      aria-label=${words.heightNetworkView}
       aria-valuemin=${heightMin}
       aria-valuemax=${heightMax}
       aria-valuenow=${this.heightPercent}
@@ -82,7 +84,7 @@ export class WsNetwork extends LitElement {
           class="column"
           tabindex="0"
           role="group"
-          aria-label=${own.map(([, { title }]) => title).join(' and ')}
+          aria-label=${wholeListOf(own.map(([, { title }]) => title))}
         >
           ${contents}
         </div>`
@@ -94,9 +96,9 @@ export class WsNetwork extends LitElement {
     const { sample } = this.#network;
     if (view === undefined || session === undefined || sample === undefined) return nothing;
     const watched: Watched = { view, session, sample, read: () => this.#network.read() };
-    return html`<section aria-label="Network view">
+    return html`<section aria-label=${words.networkView}>
       <button type="button" class="close" @click=${() => tell(this, 'network-view-closed')}>
-        ${icons.close}<span class="sr-only">Close the network view</span>
+        ${icons.close}<span class="sr-only">${words.closeNetworkView}</span>
       </button>
       ${this.#column(0, watched)} ${this.#column(1, watched)} ${this.#column(2, watched)} ${this.#grip()}
     </section>`;

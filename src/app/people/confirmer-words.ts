@@ -1,37 +1,70 @@
 /** What the setting for who confirms says. */
+import { t } from '../../ui/messages.ts';
+
 export const words = {
-  someone: 'Someone',
-  open: 'Who confirms…',
+  open: t('confirmer.open', 'Who confirms…'),
   question: {
-    title: 'Who confirms bookings',
-    text: 'This applies to all sheets of this space. An always-on copy confirms in any case.',
-    no: 'Cancel',
-    yes: 'Save',
+    title: t('confirmer.question.title', 'Who confirms bookings'),
+    text: t(
+      'confirmer.question.text',
+      'This applies to all sheets of this space. An always-on copy confirms in any case.',
+    ),
+    no: t('confirmer.question.no', 'Cancel'),
+    yes: t('confirmer.question.yes', 'Save'),
   },
   readOnly: {
-    title: 'Who confirms bookings',
-    text: 'An admin, or whoever confirms now, can change this.',
-    no: 'Cancel',
-    yes: 'OK',
+    title: t('confirmer.readOnly.title', 'Who confirms bookings'),
+    text: t('confirmer.readOnly.text', 'An admin, or whoever confirms now, can change this.'),
+    no: t('confirmer.readOnly.no', 'Cancel'),
+    yes: t('confirmer.readOnly.yes', 'OK'),
   },
-  person: { label: 'One person', help: 'Bookings are confirmed whenever this person has Peerloom open.' },
-  who: 'Person',
+  person: {
+    label: t('confirmer.person.label', 'One person'),
+    help: t(
+      'confirmer.person.help',
+      'Bookings are confirmed while this person has Peerloom open on the device that confirms them.',
+    ),
+  },
+  who: t('confirmer.who', 'Person'),
   majority: {
-    label: 'A majority of three devices',
-    help: 'Any one of them can fail. If all three leave, two must be online together again.',
+    label: t('confirmer.majority.label', 'A majority of three devices'),
+    help: t(
+      'confirmer.majority.help',
+      'Any one of them can fail. If all three leave, two must be online together again.',
+    ),
   },
   pendingMajority: {
-    leader: (now: string): string =>
-      `Pending: a majority confirms once ${now} is online with the latest version of Peerloom.`,
+    leader: (now: string, count: number): string =>
+      t(
+        'confirmer.pendingMajority.leader',
+        'Pending: a majority confirms once {now} {count, plural, one {is} other {are}} online with the latest version of Peerloom.',
+        { now, count },
+      ),
     meeting: (now: string): string =>
-      `Pending: a majority confirms once ${now} and two more devices have been online together for a minute.`,
+      t(
+        'confirmer.pendingMajority.meeting',
+        'Pending: a majority confirms once {now} and two more devices have been online together for a minute.',
+        { now },
+      ),
   },
   pendingPerson: {
     leader: (now: string, next: string): string =>
-      `Pending: ${next} confirms after being online together with ${now}, who needs the latest version of Peerloom.`,
+      t(
+        'confirmer.pendingPerson.leader',
+        'Pending: {next} confirms after being online together with {now}, who needs the latest version of Peerloom.',
+        { next, now },
+      ),
     meeting: (now: string, next: string): string =>
-      `Pending: ${next} confirms after being online together with ${now}.`,
+      t(
+        'confirmer.pendingPerson.meeting',
+        'Pending: {next} confirms after being online together with {now}.',
+        { next, now },
+      ),
   },
-  pendingUpdate: (now: string): string =>
-    `Pending: the choice applies once ${now} is online with the latest version of Peerloom.`,
+  pendingUpdate: (now: string, count: number): string =>
+    t(
+      'confirmer.pendingUpdate',
+      'Pending: the choice applies once {now} {count, plural, one {is} other {are}} online with the latest version of Peerloom.',
+      { now, count },
+    ),
 } as const;

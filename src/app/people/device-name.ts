@@ -1,6 +1,7 @@
 import type { DeviceId } from '../../base/ids.ts';
 import { Naming } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { kindName } from './kind-words.ts';
 
 /** What screens call the person who uses a device; undefined where nobody has said. */
 export const nameOfDevice = (session: SpaceSession, deviceId: DeviceId): string | undefined =>
@@ -17,4 +18,4 @@ export function deviceNamer(session: SpaceSession): (deviceId: DeviceId) => stri
 
 /** A person's devices share a name. Settings shows each its own label. */
 export const deviceLabel = (kind: string | undefined, deviceId: DeviceId): string =>
-  `${kind ?? 'device'} ${deviceId.slice(0, 4).toUpperCase()}`;
+  `${kindName(kind)} ${deviceId.slice(0, 4).toUpperCase()}`;

@@ -2,6 +2,7 @@
 import { handleOf } from '../../ui/mentions.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { directoryOf } from './directory.ts';
+import { words } from './mention-words.ts';
 
 export interface MentionChoice {
   readonly label: string;
@@ -28,10 +29,16 @@ export function peopleToMention(session: SpaceSession, typed: string): MentionCh
     )
     .map(person => ({
       label: handleOf(person, all),
-      hint: person.deviceId === self ? 'you' : here.includes(person.deviceId) ? 'online' : '',
+      handle: handleOf(person, all),
+      hint: person.deviceId === self ? words.you : here.includes(person.deviceId) ? words.online : '',
     }))
-    .concat({ label: 'everyone', hint: '' })
-    .filter(({ label }) => ` ${label.toLowerCase()}`.includes(` ${typed}`));
-  if (found.length === 1 && found[0]?.label.toLowerCase() === typed) return [];
-  return found.slice(0, choicesMax).map(choice => ({ ...choice, insert: `@${choice.label} ` }));
+    // Documents have the English word in every language.
+    .concat({ label: words.everyone, handle: 'everyone', hint: '' })
+    .filter(({ label, handle }) =>
+      [label, handle].some(name => ` ${name.toLowerCase()}`.includes(` ${typed}`)),
+    );
+  if (found.length === 1 && found[0]?.handle.toLowerCase() === typed) return [];
+  return found
+    .slice(0, choicesMax)
+    .map(({ label, hint, handle }) => ({ label, hint, insert: `@${handle} ` }));
 }

@@ -1,13 +1,14 @@
 /** The setting for who confirms bookings, as a sheet and the network view show it. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DeviceId } from '../../base/ids.ts';
-import { listed } from '../../ui/booking-words.ts';
 import type { ConfirmerChoice, Confirmers } from '../../bookings/who-confirms.ts';
 import { askFor } from '../../ui/ask.ts';
 import { directoryOf } from './directory.ts';
 import { adminsOf } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { words } from './confirmer-words.ts';
+import { nameOf } from '../../ui/names.ts';
+import { wholeListOf } from '../../ui/format.ts';
 
 const isAlwaysOn = (session: SpaceSession, device: DeviceId): boolean =>
   session.named().names.get(device)?.isAlwaysOn === true;
@@ -23,12 +24,13 @@ export const isOwnChoice = ({ group }: SpaceSession, choice: ConfirmerChoice | u
 function pendingSentence(session: SpaceSession, { choice, voters, pending }: Confirmers): string | undefined {
   if (pending === undefined || choice === undefined) return undefined;
   const directory = directoryOf(session);
-  const nameOf = (deviceId: DeviceId) => directory.resolve({ deviceId, name: words.someone, colour: 1 }).name;
-  const now = listed([...new Set(voters.map(nameOf))]) || words.someone;
-  if (choice === 'majority') return words.pendingMajority[pending](now);
+  const ownerOf = (deviceId: DeviceId) => nameOf(directory.resolve({ deviceId, name: '', colour: 1 }).name);
+  const names = voters.length === 0 ? [nameOf('')] : [...new Set(voters.map(ownerOf))];
+  const now = wholeListOf(names);
+  if (choice === 'majority') return words.pendingMajority[pending](now, names.length);
   return voters.every(voter => directory.isSame(voter, choice))
-    ? words.pendingUpdate(now)
-    : words.pendingPerson[pending](now, nameOf(choice));
+    ? words.pendingUpdate(now, names.length)
+    : words.pendingPerson[pending](now, ownerOf(choice));
 }
 
 export function pendingLine(session: SpaceSession): TemplateResult | typeof nothing {

@@ -1,43 +1,55 @@
 /** The words of the People panel. */
-import { countOf } from '../../ui/quantities.ts';
+import { t } from '../../ui/messages.ts';
 
 export const words = {
-  people: 'People',
-  yourName: 'Your name',
-  name: 'Name',
+  people: t('people.people', 'People'),
+  yourName: t('people.yourName', 'Your name'),
+  name: t('people.name', 'Name'),
   nameQuestion: (now: string) => ({
-    title: 'What should the others call you?',
-    text: `Until you say, they see “${now}”.`,
-    no: 'Not now',
-    yes: 'Save',
+    title: t('people.nameQuestion.title', 'What should the others call you?'),
+    text: t('people.nameQuestion.text', 'Until you say, they see “{now}”.', { now }),
+    no: t('people.nameQuestion.no', 'Not now'),
+    yes: t('people.nameQuestion.yes', 'Save'),
   }),
-  yourColour: 'Your colour',
-  colourOf: (initials: string): string => `${initials}, your colour`,
-  you: (otherTabs: number): string => (otherTabs === 0 ? 'You' : `You, in ${countOf(1 + otherTabs, 'tab')}`),
+  yourColour: t('people.yourColour', 'Your colour'),
+  colourOf: (initials: string): string => t('people.colourOf', '{initials}, your colour', { initials }),
+  you: (otherTabs: number): string =>
+    otherTabs === 0
+      ? t('people.you.you', 'You')
+      : t('people.you.youInTab', 'You, in {count, plural, one {# tab} other {# tabs}}', {
+          count: 1 + otherTabs,
+        }),
   /** Beside a name that nobody has chosen. */
-  nameYourself: 'You. What should others call you?',
-  anotherDevice: 'Another device',
-  more: (name: string): string => `${name}: more`,
-  follow: 'Follow',
-  following: 'Following',
-  followOne: (name: string): string => `Follow ${name}`,
-  makeAdmin: 'Make an admin…',
-  changes: 'Show their changes…',
-  removed: 'Changes by former members',
-  isMe: 'This is my other device…',
-  isLost: 'This device is lost…',
-  looking: 'Looking for the others…',
-  alone: 'Just you so far. Send someone the link to write together.',
-  invite: 'Invite someone',
-  beside: 'Beside the page',
-  tabs: { people: 'People', comments: 'Comments', history: 'History' },
-  unread: (count: number): string => `${String(count)} unread`,
+  nameYourself: t('people.nameYourself', 'You. What should others call you?'),
+  anotherDevice: t('people.anotherDevice', 'Another device'),
+  more: (name: string): string => t('people.more', '{name}: more', { name }),
+  follow: t('people.follow', 'Follow'),
+  following: t('people.following', 'Following'),
+  followOne: (name: string): string => t('people.followOne', 'Follow {name}', { name }),
+  makeAdmin: t('people.makeAdmin', 'Make an admin…'),
+  changes: t('people.changes', 'Show their changes…'),
+  removed: t('people.removed', 'Changes by former members'),
+  isMe: t('people.isMe', 'This is my other device…'),
+  isLost: t('people.isLost', 'This device is lost…'),
+  looking: t('people.looking', 'Looking for the others…'),
+  alone: t('people.alone', 'Just you so far. Send someone the link to write together.'),
+  invite: t('people.invite', 'Invite someone'),
+  beside: t('people.beside', 'Beside the page'),
+  tabs: {
+    people: t('people.tabs.people', 'People'),
+    comments: t('people.tabs.comments', 'Comments'),
+    history: t('people.tabs.history', 'History'),
+  },
+  unread: (count: number): string => t('people.unread', '{count} unread', { count }),
   /** Of the others, while this device is offline. */
-  unreachable: 'Unknown while you’re offline',
-  close: 'Close',
+  unreachable: t('people.unreachable', 'Unknown while you’re offline'),
+  close: t('people.close', 'Close'),
   standing: {
-    remove: 'Remove…',
-    reads: (isGone: boolean): string => (isGone ? 'Can read · offline' : 'Reading'),
-    alone: 'Nobody else is online. You read the copy on this device.',
+    remove: t('people.standing.remove', 'Remove…'),
+    reads: (isGone: boolean): string =>
+      isGone
+        ? t('people.standing.reads.canReadOffline', 'Can read · offline')
+        : t('people.standing.reads.reading', 'Reading'),
+    alone: t('people.standing.alone', 'Nobody else is online. You read the copy on this device.'),
   },
 } as const;

@@ -3,6 +3,7 @@ import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { SpaceSession } from '../session/space-session.ts';
 import { peopleToMention, type MentionChoice } from './mention-choices.ts';
+import { frameWords } from '../session/frame-words.ts';
 
 @customElement('ws-mentions')
 export class WsMentions extends LitElement {
@@ -114,7 +115,11 @@ export class WsMentions extends LitElement {
   override render(): TemplateResult | typeof nothing {
     if (this.choices.length === 0) return nothing;
     // The field cannot point into this shadow root, so the choice is announced.
-    return html`<ul role="listbox" aria-label="People" @mousedown=${(event: Event) => event.preventDefault()}>
+    return html`<ul
+        role="listbox"
+        aria-label=${frameWords.peopleHere}
+        @mousedown=${(event: Event) => event.preventDefault()}
+      >
         ${this.choices.map((choice, at) => html`<li role="option" aria-selected=${at === this.chosen} @mouseup=${() => this.#take(choice)}>${choice.label} <span>${choice.hint}</span></li>`)}
       </ul>
       <p role="alert">${this.choices[this.chosen]?.label}</p>`;

@@ -8,7 +8,7 @@ import { isDoubted, isGone, type DeviceView } from '../session/devices.ts';
 import { mayManage, Naming } from '../session/naming.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { hueClass } from '../../base/hue-class.ts';
-import { hueNames } from '../../ui/hues.ts';
+import { hueNames } from '../../ui/hue-words.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { isDrawnName } from './first-profile.ts';

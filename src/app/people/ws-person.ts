@@ -143,7 +143,7 @@ export class WsPerson extends LitElement {
     const name = nameOf((persons.asker && nameOfDevice(session, persons.asker)) ?? '');
     const { asked } = words;
     return html`<section class="asked" aria-label=${asked.label}>
-      <p role="status"><b>${name}</b> ${asked.says}</p>
+      <p role="status">${asked.says(name)}</p>
       <div class="choices">
         <button type="button" class="button" @click=${() => void persons.answer(false)}>${asked.no}</button>
         <button type="button" class="button primary" @click=${() => void persons.answer(true)}>

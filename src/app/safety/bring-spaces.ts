@@ -1,6 +1,5 @@
 /** "Bring my spaces here": takes a recovery code, or the link from *Add a device*. */
 import { html, nothing, type TemplateResult } from 'lit';
-import { errorMessage } from '../../base/errors.ts';
 import { cleanName } from '../../replica/peers/profile.ts';
 import { pointersIn } from '../../space/backup/backup-with-locks.ts';
 import { takeBackup } from '../../space/backup/take-backup.ts';
@@ -16,6 +15,7 @@ import { type OpenSpace, applyRecord } from './open-spaces.ts';
 import { type Task, type TaskContext, addHref, appAddress, confirmOwnBrowser, joinWith } from './tasks.ts';
 import { words } from './words.ts';
 import { lostHref } from '../session/route.ts';
+import { failureText, TaskFailure } from './task-failure.ts';
 
 const textOf = (form: FormData): string => {
   const text = form.get('code');
@@ -111,7 +111,7 @@ async function arrived(
   if (!('space' in state)) {
     report(spaceId, {
       name,
-      state: state.type === 'failed' ? words.failed(errorMessage(state.cause)) : words.states[state.type],
+      state: state.type === 'failed' ? failureText(state.cause) : words.states[state.type],
     });
     return;
   }
@@ -142,5 +142,5 @@ async function restore({ tools }: TaskContext, { runtime }: OpenSpace, backup: U
   });
   // After a later lock or an erasure, the rest has to come from a member or the mailbox.
   const isOutdated = replica !== driver.replica || (replica.gate?.generation ?? 0) > 0;
-  if (!taken.ok && !(taken.reason === 'incomplete' && isOutdated)) throw new Error(words.bring.damaged);
+  if (!taken.ok && !(taken.reason === 'incomplete' && isOutdated)) throw new TaskFailure('damaged-backup');
 }

@@ -1,7 +1,6 @@
 /** "I lost a device…": one question, a check of what the device has signed, and one list for all spaces (LOCK40). */
 import { html, type TemplateResult } from 'lit';
 import { toHex } from '../../base/bytes.ts';
-import { errorMessage } from '../../base/errors.ts';
 import { kindIn } from '../../space/locks/device-kind.ts';
 import { deviceOf, type PublicKey } from '../../space/locks/lock-state.ts';
 import type { Candidate } from '../../space/locks/locks.ts';
@@ -27,8 +26,10 @@ import { firstPageIdOf } from '../../base/ids.ts';
 import { liveLinks } from '../../guests/members/links.ts';
 import { guestLinksWarning } from '../documents/guest-links.ts';
 import { deviceLabel } from '../people/device-name.ts';
+import { failureText } from './task-failure.ts';
+import { words } from './lost-words.ts';
+import { shelfTitle } from '../session/shelf-title.ts';
 
-const words = all.lost;
 /** A thief can use the lost device's links in a second browser. Devices that came this recently are shown. */
 const recentMs = 14 * 24 * 3_600_000;
 
@@ -113,9 +114,9 @@ async function survey({ session, spaces, report }: TaskContext): Promise<Surveye
       const candidates = await locks.candidates();
       return isBlank(space.runtime)
         ? []
-        : { ...space, name: name || all.unnamed, locks, candidates, own: ownDevicesIn(locks) };
+        : { ...space, name: shelfTitle(name, all.unnamed), locks, candidates, own: ownDevicesIn(locks) };
     } catch (error) {
-      report(spaceId, { name, state: all.failed(errorMessage(error)) });
+      report(spaceId, { name, state: failureText(error) });
       return [];
     }
   });

@@ -24,6 +24,7 @@ import { pageServers } from '../session/page-servers.ts';
 import { documentHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
+import { TaskFailure } from './task-failure.ts';
 
 export interface OpenSpace {
   readonly runtime: SpaceRuntime;
@@ -88,7 +89,7 @@ export class OpenSpaces {
   async shelve({ runtime, mailbox }: OpenSpace): Promise<{ readonly name: string; readonly href: string }> {
     const { driver, spaceId } = runtime;
     if (!(await until(driver, () => runtime.replica.status().whole, this.#signal)))
-      throw new Error('it was not saved');
+      throw new TaskFailure('unsaved');
     await mailbox?.sync();
     const lastDocument = firstPageIdOf(nobleCrypto, spaceId);
     const catalogue = readCatalogue(
@@ -106,8 +107,7 @@ export class OpenSpaces {
     const profiles = await this.#profiles;
     const record = await profiles.space(spaceId);
     const slot = record && (await claimSlot(webLocks, spaceId));
-    if (record === undefined || slot === undefined)
-      throw new Error('a space is open in too many tabs, or was removed');
+    if (record === undefined || slot === undefined) throw new TaskFailure('unavailable');
     const runtime = await openUnseen(
       { profiles, record, slot, stored: await readSpace(spaceId, 'resume') },
       outbox => webNetwork({ webRtc: browserPlatform, signalingUrls: pageServers(), outbox }),

@@ -12,7 +12,7 @@ export function printoutOf(code: string, fingerprint: string, signal: AbortSigna
   const sheet = Object.assign(document.createElement('article'), { className: 'print-sheet' });
   render(
     html`<h1>${words.sheetTitle}</h1>
-      <h2>${code}</h2>
+      <h2 translate="no">${code}</h2>
       ${lines.map(line => html`<p>${line}</p>`)}`,
     sheet,
   );
@@ -35,7 +35,7 @@ export function printoutOf(code: string, fingerprint: string, signal: AbortSigna
   const save = (): void =>
     saveFile(words.fileName, new Blob([`${[code, '', ...lines].join('\n')}\n`], { type: 'text/plain' }));
   return html`<p>${words.about}</p>
-    <output aria-label=${words.title}>${code}</output>
+    <output translate="no" aria-label=${words.title}>${code}</output>
     <p>${words.fingerprint(fingerprint)}</p>
     <div class="actions">
       <button type="button" class="button primary" @click=${print}>${words.print}</button>

@@ -21,7 +21,6 @@ import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { until } from '../../space/until.ts';
 import { ask, askFor } from '../../ui/ask.ts';
 import '../../ui/ws-qr.ts';
-import { untitledOf } from '../documents/by-kind.ts';
 import { adoptLegacyCodes, legacyCodesOf } from '../people/own-person.ts';
 import { appRoot } from '../session/app-root.ts';
 import { pageServers } from '../session/page-servers.ts';
@@ -31,6 +30,7 @@ import { type OpenSpaces, type OpenSpace, applyAndSend, applyRecord } from './op
 import { printoutOf } from './printout.ts';
 import { words } from './words.ts';
 import { forOthers } from '../session/public-root.ts';
+import { isUntitled, shelfTitle } from '../session/shelf-title.ts';
 
 export const addHref = `${settingsHref}/add/`;
 export const appAddress = (): string => forOthers(appRoot).replace(/^https?:\/\/|\/$/g, '');
@@ -39,7 +39,7 @@ const fetchDeadline: Deadline = { minMs: 3000, roundTrips: 8, maxMs: 40_000 };
 
 export interface SpaceLine {
   readonly name: string;
-  readonly state: string;
+  readonly state: TemplateResult | string;
   readonly href?: string;
 }
 
@@ -71,7 +71,7 @@ export const addAnotherDevice: Task = async context => {
   const ticks = all.map(
     ({ spaceId, name }) =>
       html`<label class="tick"
-        ><input type="checkbox" name=${spaceId} checked />${name || words.unnamed}</label
+        ><input type="checkbox" name=${spaceId} checked />${shelfTitle(name, words.unnamed)}</label
       >`,
   );
   const form = await askFor(words.add.choose, html`${ticks}`);
@@ -121,12 +121,12 @@ export async function confirmOwnBrowser({ session, runtime, person, spaces }: Ta
   for (const { spaceId, name, isOpen } of await session.shelf.spaces()) {
     const isEmpty = isOpen
       ? isBlank(runtime)
-      : [untitledOf('page'), ''].includes(name) &&
+      : isUntitled(name) &&
         (await spaces.open(spaceId).then(
           space => isBlank(space.runtime),
           () => false,
         ));
-    if (!isEmpty) used.push(name || words.unnamed);
+    if (!isEmpty) used.push(shelfTitle(name, words.unnamed));
   }
   if (used.length === 0 && person.record.current === undefined && person.record.devices.length === 0)
     return true;

@@ -1,7 +1,6 @@
 /** The line that offers to compact a space, until it is answered. */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
-import { errorMessage } from '../../base/errors.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
 import { styles } from '../locks/ws-locks.styles.ts';
@@ -9,6 +8,7 @@ import type { StorageSession } from '../session/storage-session.ts';
 import { storageWords as words } from '../settings/words.ts';
 import { setUrgency } from '../status/urgency.ts';
 import { noticeText } from '../status/notice-text.ts';
+import { errorText } from '../status/error-words.ts';
 
 @customElement('ws-compaction-offer')
 class WsCompactionOffer extends LitElement {
@@ -16,7 +16,7 @@ class WsCompactionOffer extends LitElement {
 
   storage: StorageSession | undefined;
   answered = (): void => undefined;
-  @state() private failure = '';
+  @state() private failure: TemplateResult | string = '';
 
   protected override willUpdate(): void {
     setUrgency(this, 'tip');
@@ -28,7 +28,7 @@ class WsCompactionOffer extends LitElement {
       this.answered();
       this.remove();
     } catch (error) {
-      this.failure = words.failed(errorMessage(error));
+      this.failure = errorText(error);
     }
   }
 

@@ -1,17 +1,17 @@
 /** In Settings: erases the history of the open space, after saying what that does (docs/access.md). */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { errorMessage } from '../../base/errors.ts';
 import { askFor } from '../../ui/ask.ts';
 import { base } from '../../ui/base.styles.ts';
 import { shownInline } from '../../workspace/text/shown-text.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { styles } from '../settings/ws-storage.styles.ts';
-import { words as all } from './words.ts';
 import { guestLinksWarning } from '../documents/guest-links.ts';
 import { setDeleted, unlinkedFiles } from './unlinked-files.ts';
+import { words } from './erase-words.ts';
+import { errorText } from '../status/error-words.ts';
+import { quoted } from '../../ui/quote-words.ts';
 
-const words = all.erase;
 const quotesMax = 5;
 
 @customElement('ws-erase')
@@ -19,7 +19,8 @@ export class WsErase extends LitElement {
   static override styles = [base, styles];
 
   @property({ attribute: false }) session: SpaceSession | undefined;
-  @state() private said = '';
+  @state() private said: TemplateResult | string = '';
+  @state() private isBusy = false;
   @state() private progress = 0;
 
   /** Resolves to the status message. After an erasure the page reloads. */
@@ -39,13 +40,13 @@ export class WsErase extends LitElement {
     ];
     const quotes = unsettled
       .slice(0, quotesMax)
-      .map(text => html`<p class="whole">“${text.slice(0, 100)}”</p>`);
+      .map(text => html`<p class="whole">${quoted(text.slice(0, 100))}</p>`);
     if (
       unsettled.length > 0 &&
       (await askFor(words.unsettled(unsettled.length), html`${quotes}`)) === undefined
     )
       return words.settleFirst;
-    const facts = words.facts.map(([strong, rest]) => html`<p class="whole"><b>${strong}</b> ${rest}</p>`);
+    const facts = words.facts.map(fact => html`<p class="whole">${fact}</p>`);
     const endsGuestLinks = guestLinksWarning(session);
     if (endsGuestLinks !== '') facts.push(html`<p class="whole">${endsGuestLinks}</p>`);
     const files = (await unlinkedFiles(session)).map(
@@ -54,30 +55,32 @@ export class WsErase extends LitElement {
           ><input type="checkbox" name="file" value=${id} />${words.eraseFile(name)}</label
         >`,
     );
-    if (files.length > 0)
-      facts.push(html`<p class="whole"><b>${words.unlinked}</b> ${words.tickFiles}</p>`, ...files);
+    if (files.length > 0) facts.push(html`<p class="whole">${words.unlinked}</p>`, ...files);
     const form = await askFor(words.question, html`${facts}`);
     if (form === undefined) return '';
     // Erasing takes deleted files along, and never chooses any itself.
     const ticked = form.getAll('file') as string[];
     setDeleted(session, ticked, true);
     this.said = words.busy;
+    this.isBusy = true;
     const { runtime } = session;
     const unsubscribe = runtime?.driver.subscribe(
       () => (this.progress = runtime.locks.erasure?.progress ?? 0),
     );
     const outcome = await locks.eraseHistory(session.profile().name).finally(unsubscribe);
     if (!outcome.ok && outcome.reason !== 'unfinished') setDeleted(session, ticked, false);
+    this.isBusy = outcome.ok;
     return outcome.ok ? words.busy : words.refused[outcome.reason];
   }
 
   override render(): TemplateResult {
-    const isBusy = this.said === words.busy;
+    const { isBusy } = this;
     const erase = async (): Promise<void> => {
       if (this.session !== undefined && !isBusy)
-        this.said = await this.#erase(this.session).catch((error: unknown) =>
-          all.failed(errorMessage(error)),
-        );
+        this.said = await this.#erase(this.session).catch((error: unknown) => {
+          this.isBusy = false;
+          return errorText(error);
+        });
     };
     return html`<p>${words.about}</p>
       <div class="actions">

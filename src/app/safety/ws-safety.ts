@@ -2,7 +2,6 @@
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
-import { errorMessage } from '../../base/errors.ts';
 import type { SpaceId } from '../../base/ids.ts';
 import { ownKind } from '../../space/locks/device-kind.ts';
 import { deviceOf } from '../../space/locks/lock-state.ts';
@@ -38,6 +37,8 @@ import { webLocks } from '../../space/tab/web-locks.ts';
 import { findPublicRoot } from '../session/public-root.ts';
 import { deviceLabel } from '../people/device-name.ts';
 import './ws-erase.ts';
+import { failureText } from './task-failure.ts';
+import { shelfTitle } from '../session/shelf-title.ts';
 
 const styles = css`
   dl {
@@ -159,8 +160,7 @@ export class WsSafety extends LitElement {
       // The person has said no before the dialog opened.
       if (this.shown === undefined && !signal.aborted) this.#task.abort();
     } catch (error) {
-      const said =
-        error instanceof PairingFailure ? words.pairing[error.reason] : words.failed(errorMessage(error));
+      const said = error instanceof PairingFailure ? words.pairing[error.reason] : failureText(error);
       // A code that is on the screen must stay there.
       show(
         this.shown?.title ?? words.offer.title,
@@ -271,7 +271,7 @@ export class WsSafety extends LitElement {
     };
     const lineOf = ({ name, state: said, href }: SpaceLine): TemplateResult =>
       html`<dt>
-          ${href === undefined ? name || words.unnamed : html`<a href=${href}>${name || words.unnamed}</a>`}
+          ${href === undefined ? shelfTitle(name, words.unnamed) : html`<a href=${href}>${shelfTitle(name, words.unnamed)}</a>`}
         </dt>
         <dd>${said}</dd>`;
     return html`<dialog aria-labelledby="title" @close=${closed}>

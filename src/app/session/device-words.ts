@@ -2,22 +2,41 @@
 import { assertNever } from '../../base/assert.ts';
 import type { ClockNote } from '../../replica/peers/clock-offsets.ts';
 import type { PeerStatus } from '../../replica/status.ts';
-import { changesOf, countOf } from '../../ui/quantities.ts';
 import { duration, whenOf } from '../../ui/format.ts';
 import type { DeviceView } from './devices.ts';
+import { t } from '../../ui/messages.ts';
 
 /** What the owner of a clock is told that is not as others' are. */
 export function clockWords({ aheadMs, isOurs }: ClockNote): string {
   const off = duration(Math.abs(aheadMs));
-  return isOurs
-    ? `This device’s clock is ${off} ${aheadMs > 0 ? 'fast' : 'slow'}. Set it right, then reload.`
-    : `This device’s clock is ${off} ${aheadMs > 0 ? 'ahead of' : 'behind'} another device’s. Check which one is right.`;
+  if (isOurs)
+    return aheadMs > 0
+      ? t('devices.clockFast', 'This device’s clock is {off} fast. Set it right, then reload.', { off })
+      : t('devices.clockSlow', 'This device’s clock is {off} slow. Set it right, then reload.', { off });
+  return aheadMs > 0
+    ? t(
+        'devices.clockAhead',
+        'This device’s clock is {off} ahead of another device’s. Check which one is right.',
+        { off },
+      )
+    : t(
+        'devices.clockBehind',
+        'This device’s clock is {off} behind another device’s. Check which one is right.',
+        { off },
+      );
 }
 
 /** Said of a device that has signed two batches with one number. What both copies wrote is kept. */
-export const copiedWords = 'its browser profile was copied, nothing is lost';
+export const copiedWords = t('devices.copied', 'its browser profile was copied, nothing is lost');
 
-const behind = (count: number): string => (count === 0 ? 'has everything' : `${changesOf(count)} behind`);
+const behind = (count: number): string =>
+  count === 0
+    ? t('devices.behind.hasEverything', 'has everything')
+    : t(
+        'devices.behind.changeChangesBehind',
+        '{count, plural, one {{count} change} other {{count} changes}} behind',
+        { count },
+      );
 
 /** What a peer's line in People says. `away`: its page is hidden. */
 export function peerLine(peer: PeerStatus, away = false): string {
@@ -26,16 +45,20 @@ export function peerLine(peer: PeerStatus, away = false): string {
 
 function stateParts(peer: PeerStatus, away: boolean): readonly string[] {
   const lag = peer.behind === 0 ? [] : [behind(peer.behind)];
-  if (!peer.linkOn) return ['Link off', ...lag];
-  if (peer.sameDevice) return ['Another tab of this device', ...(peer.state === 'gone' ? ['offline'] : [])];
+  if (!peer.linkOn) return [t('devices.state.linkOff', 'Link off'), ...lag];
+  if (peer.sameDevice)
+    return [
+      t('devices.state.anotherTabDevice', 'Another tab of this device'),
+      ...(peer.state === 'gone' ? [t('devices.state.offline', 'offline')] : []),
+    ];
   switch (peer.state) {
     case 'connected':
     case 'through':
-      return [away ? 'Away' : 'Here'];
+      return [away ? t('devices.state.away', 'Away') : t('devices.state.here', 'Here')];
     case 'silent':
-      return ['Reconnecting…', ...lag];
+      return [t('devices.state.silent', 'Reconnecting…'), ...lag];
     case 'gone':
-      return ['Offline', behind(peer.behind)];
+      return [t('devices.state.gone', 'Offline'), behind(peer.behind)];
     default:
       return assertNever(peer.state);
   }
@@ -43,12 +66,17 @@ function stateParts(peer: PeerStatus, away: boolean): readonly string[] {
 
 /** What a device's line in People says. `nowMs`: since 1970. */
 export function deviceLine({ best, tabs, away, lacks, metMs, needsLink }: DeviceView, nowMs: number): string {
-  if (needsLink && best === undefined) return 'Needs a new link';
+  if (needsLink && best === undefined) return t('devices.deviceLine.needsNewLink', 'Needs a new link');
   if (best === undefined) {
-    const seen = metMs === undefined ? 'Not seen yet' : `Last seen ${whenOf(metMs, nowMs)}`;
+    const seen =
+      metMs === undefined
+        ? t('devices.deviceLine.seen.notSeenYet', 'Not seen yet')
+        : t('devices.deviceLine.seen.lastSeen', 'Last seen {when}', { when: whenOf(metMs, nowMs) });
     return lacks === undefined ? seen : `${seen} · ${behind(lacks)}`;
   }
   const line = peerLine({ ...best, behind: lacks ?? best.behind }, away);
   const here = tabs.filter(({ state }) => state === 'connected').length;
-  return here > 1 ? `${line} · in ${countOf(here, 'tab')}` : line;
+  return here > 1
+    ? t('devices.deviceLine.inTab', '{line} · in {here, plural, one {# tab} other {# tabs}}', { line, here })
+    : line;
 }

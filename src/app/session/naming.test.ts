@@ -60,3 +60,14 @@ test('[WHO1] an edit is by its signer, whoever is stored with it', () => {
     expect(new Naming(bo).commenter(answer, selfOf(ana))).toBe('Ana (copied here by Bo)');
   });
 });
+
+test('[WHO2] the mark of an admin is detected in every language', () => {
+  const catalogues = import.meta.glob<Record<string, { defaultMessage: string }>>('../../../locales/*.json', {
+    eager: true,
+    import: 'default',
+  });
+  for (const catalogue of Object.values(catalogues)) {
+    const mark = catalogue['naming.inline.admin']?.defaultMessage ?? 'admin';
+    expect(new Naming(inClass(`Head (${mark})`, 1)).label(device(2))).toContain('(not an admin)');
+  }
+});

@@ -4,7 +4,7 @@
  */
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
-import { isNumberedName } from '../../base/stored-names.ts';
+import { englishName, isNumberedName } from '../../base/stored-names.ts';
 import { nameOf } from '../../ui/names.ts';
 import type { StoredPerson } from '../../workspace/model/people.ts';
 import { latestName } from './devices.ts';
@@ -40,6 +40,8 @@ type Detail = 'short' | 'full' | 'takeover';
 /** In a label. `notes` has up to `earlierNamesMax`. */
 const earlierNamesInline = 2;
 const earlierNamesMax = 20;
+/** Every translation of an admin's mark must have this skeleton, or a name could imitate it. */
+const adminSkeleton = skeletonOf('admin');
 
 /** It holds for one moment. Make a new one for each rendering. */
 export class Naming {
@@ -62,14 +64,14 @@ export class Naming {
     return this.#present.get(deviceId) ?? latestName(this.#session, deviceId);
   }
 
-  /** `Bo`, `Ms Lind (admin)`, `Ms Lind (3FA2, earlier Kim)`. */
-  label(
-    deviceId: DeviceId,
-    name = nameOf(this.chosenName(deviceId) ?? ''),
-    detail: Detail = 'short',
-  ): string {
-    const facts = this.#facts(deviceId, name, detail, words.inline, earlierNamesInline);
-    return facts.length === 0 ? name : `${name} (${facts.join(', ')})`;
+  /**
+   * `Bo`, `Ms Lind (admin)`, `Ms Lind (3FA2, earlier Kim)`. `name` is a stored name, never a translated one,
+   * and is returned unchanged if there is nothing to add.
+   */
+  label(deviceId: DeviceId, name?: string, detail: Detail = 'short'): string {
+    const stored = name ?? englishName(this.chosenName(deviceId) ?? '');
+    const facts = this.#facts(deviceId, stored, detail, words.inline, earlierNamesInline);
+    return facts.length === 0 ? (name ?? nameOf(stored)) : `${nameOf(stored)} (${facts.join(', ')})`;
   }
 
   /** The same in full, for a list that shows the chosen name above them. */
@@ -92,9 +94,9 @@ export class Naming {
   /** An import, or a card's move to another board, copies other people's comments under its own signature. */
   commenter(write: OpId, stored: StoredPerson): string {
     const signer = this.#session.replica?.deviceOf(write.replicaId);
-    if (signer === undefined) return stored.name;
+    if (signer === undefined) return nameOf(stored.name);
     const isOwn = this.#session.devicesOfPerson(signer).some(device => device === stored.deviceId);
-    return isOwn ? this.authorOf(write) : words.copied(stored.name, this.authorOf(write));
+    return isOwn ? this.authorOf(write) : words.copied(nameOf(stored.name), this.authorOf(write));
   }
 
   #facts(deviceId: DeviceId, name: string, detail: Detail, wording: Wording, earlierMax: number): string[] {
@@ -103,8 +105,7 @@ export class Naming {
     const admins = adminsOf(session);
     const isAdmin = admins.includes(deviceId);
     const namesakes = this.#namesakes(name).filter(other => !own.includes(other));
-    const claimsAdmin =
-      !isAdmin && skeletonOf(name.replace(/[([]/g, '')).endsWith(skeletonOf(words.inline.admin));
+    const claimsAdmin = !isAdmin && skeletonOf(name.replace(/[([]/g, '')).endsWith(adminSkeleton);
     const isAmbiguous = isAdmin ? namesakes.some(other => admins.includes(other)) : namesakes.length > 0;
     const showsEarlier = isAmbiguous || detail === 'takeover' || (detail === 'full' && mayManage(session));
     const earlier =
@@ -118,7 +119,7 @@ export class Naming {
   }
 
   #namesakes(name: string): DeviceId[] {
-    if (nameOf(name) === nameOf('')) return [];
+    if (englishName(name) === englishName('')) return [];
     this.#skeletons ??= [...this.#present.keys()].map(id => [id, skeletonOf(this.chosenName(id) ?? '')]);
     const skeleton = skeletonOf(name);
     return this.#skeletons.flatMap(([id, other]) => (other === skeleton ? id : []));

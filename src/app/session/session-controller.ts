@@ -13,7 +13,7 @@ import type { Merge } from './merge-session.ts';
 import { Naming } from './naming.ts';
 import type { Person, SpaceSession } from './space-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
-import { announcement, presenceOf, type Presence } from './announcements.ts';
+import { announcement, presenceOf, type Presence } from './announcement-words.ts';
 import { devicesOf, latestName, needsLink, type DevicesView } from './devices.ts';
 import { clockWords, deviceLine, peerLine } from './device-words.ts';
 import { dipMs, isDip } from './dip.ts';

@@ -48,7 +48,7 @@ export const styles = css`
     border-top: 1px solid var(--line);
   }
   summary {
-    width: max-content;
+    width: fit-content;
     padding: 16px 0;
     color: var(--ink-2);
     font: 600 18px/28px var(--read);
@@ -175,7 +175,7 @@ export const styles = css`
     color: var(--waiting);
   }
   .facts dd {
-    padding-left: 27px;
+    padding-inline-start: 27px;
     color: var(--ink-2);
     font-size: 14px;
     line-height: 20px;
@@ -183,7 +183,7 @@ export const styles = css`
   }
   .limits {
     margin: 12px 0 16px;
-    padding-left: 20px;
+    padding-inline-start: 20px;
     list-style: disc;
     color: var(--ink-2);
   }

@@ -9,7 +9,7 @@ import { version } from '../../../package.json';
 import { guideLink } from '../session/guide-link.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { hueClass } from '../../base/hue-class.ts';
-import { hueNames } from '../../ui/hues.ts';
+import { hueNames } from '../../ui/hue-words.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { nameField } from '../people/name-field.ts';
 import { connectionHref } from '../session/route.ts';
@@ -20,6 +20,7 @@ import type { Profile } from '../../replica/peers/profile.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { styles } from './ws-settings.styles.ts';
+import './ws-language.ts';
 import './ws-storage.ts';
 import '../people/ws-avatar.ts';
 import '../../ui/ws-switch.ts';
@@ -147,6 +148,10 @@ export class WsSettings extends LitElement {
     return html`<div class="sheet">
       <h2>${words.title}</h2>
       ${this.#profile(view.profile)} ${this.#themes()}
+      <section>
+        <h3>${words.language.label}</h3>
+        <ws-language></ws-language>
+      </section>
       <section aria-labelledby="safety">
         <h3 id="safety">${words.safety}</h3>
         <ws-safety .session=${session} .view=${view}></ws-safety>

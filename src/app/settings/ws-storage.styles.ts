@@ -10,6 +10,9 @@ export const styles = css`
     margin: 8px 0;
     text-wrap: pretty;
   }
+  .button {
+    white-space: normal;
+  }
   summary {
     padding: 11px 0;
     color: var(--ink-2);

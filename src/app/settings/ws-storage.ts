@@ -22,9 +22,9 @@ import { lostSentences } from '../status/notice-words.ts';
 import { dayOf, spaceNameOf } from './space-name.ts';
 import { storageWords as words, takenSentence } from './words.ts';
 import { styles } from './ws-storage.styles.ts';
-import { errorMessage } from '../../base/errors.ts';
 import { isSafariTab } from '../session/safari.ts';
 import { deviceLabel, nameOfDevice } from '../people/device-name.ts';
+import { errorText } from '../status/error-words.ts';
 
 type NameOf = (space: string, day: string) => string;
 
@@ -34,7 +34,7 @@ export class WsStorage extends LitElement {
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   @state() private reading: StorageReading | undefined;
-  @state() private said = '';
+  @state() private said: TemplateResult | string = '';
   @state() private busy = false;
   /** How much of a file is written, from 0 to 1. */
   @state() private progress: number | undefined;
@@ -63,7 +63,7 @@ export class WsStorage extends LitElement {
     try {
       this.said = await work();
     } catch (error) {
-      this.said = words.failed(errorMessage(error));
+      this.said = errorText(error);
     }
     this.busy = false;
     this.progress = undefined;
@@ -122,10 +122,10 @@ export class WsStorage extends LitElement {
 
   #safety({ usedBytes, quotaBytes, isProtected }: StorageReading): TemplateResult {
     const share = quotaBytes === 0 ? 0 : usedBytes / quotaBytes;
-    const [strong, rest] = isProtected ? words.safe : words.atRisk;
+    const [strong, rest] = words.safe;
     return html`<p>
         ${words.used(usedBytes, quotaBytes)}
-        <b class=${isProtected ? 'safe' : 'waiting'}>${strong}</b> ${rest}
+        ${isProtected ? html`<b class="safe">${strong}</b> ${rest}` : words.atRisk}
       </p>
       <meter
         aria-label=${words.meter}
@@ -259,7 +259,7 @@ export class WsStorage extends LitElement {
     try {
       this.said = await (await import('./remove-space.ts')).removeSpace(session);
     } catch (error) {
-      this.said = words.failed(errorMessage(error));
+      this.said = errorText(error);
     }
   }
 

@@ -20,9 +20,9 @@ test.each([
   ['Snapchat', `${iPhone} Version/17.3.1 Mobile/15E148 Snapchat/12.72.0.39 (like Safari/8617.2.4)`],
   ['WeChat', `${webView} MicroMessenger/8.0.50 NetType/WIFI Language/en`],
   ['LINE', `${iPhone} Mobile/15E148 Safari Line/14.3.2`],
-  ['the Google app', `${iPhone} GSA/334.0.674067880 Mobile/15E148 Safari/604.1`],
-  ['another app', webView],
-  ['another app', `${iPhone} Mobile/15E148`],
+  ['Google', `${iPhone} GSA/334.0.674067880 Mobile/15E148 Safari/604.1`],
+  ['unknown', webView],
+  ['unknown', `${iPhone} Mobile/15E148`],
 ])('%s brings its own browser along: %s', (program, userAgent) => {
   expect(around(userAgent)).toBe(program);
 });

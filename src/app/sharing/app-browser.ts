@@ -23,9 +23,10 @@ const programs: readonly (readonly [string, RegExp])[] = [
   ['X', /\bTwitter(?:Android| for )/],
   ['Reddit', /\bReddit\//],
   ['Pinterest', /\bPinterest\//],
-  ['the Google app', /\bGSA\//],
+  ['Google', /\bGSA\//],
 ];
-const unnamed = 'another app';
+/** `inProgram` in status/failure-words.ts has a sentence for this value. */
+const unnamed = 'unknown';
 
 /** What marks such a page, apart from the user agent. */
 export interface Surroundings {

@@ -12,6 +12,7 @@ import { afterFirstPicture } from '../../ui/after-frame.ts';
 import type { DocumentsController } from '../documents/documents-controller.ts';
 import { nobodyAfterMs } from './guest-patience.ts';
 import { documentInvitedTo } from './invitation.ts';
+import { frameWords } from '../session/frame-words.ts';
 
 /** For how long the screen says that everything is here. */
 const guestMs = 5000;
@@ -133,7 +134,7 @@ export class GuestController {
 
   /** The space they waited for has taken the place of the waiting screen. */
   #welcome(): void {
-    this.#remarks.say('The space you were waiting for is here.');
+    this.#remarks.say(frameWords.arrived);
     // If they are busy elsewhere, perhaps with their name, they stay there.
     const { activeElement } = this.#space.shadowRoot ?? document;
     if (activeElement === null || activeElement.localName === 'ws-waiting')

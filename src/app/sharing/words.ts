@@ -1,62 +1,80 @@
 /**
- * What is said when people share a space. What a guest reads is in joining.ts,
+ * What is said when people share a space. What a guest reads is in joining-words.ts,
  * and what a page over plain http says in insecure-words.ts.
  */
 import type { PastedRefusal } from '../../net/pasted.ts';
+import { bold } from '../../ui/bold.ts';
+import { rich, t } from '../../ui/messages.ts';
 
 export const words = {
-  title: 'Share this space',
-  inviteMembers: 'Or invite members to the whole space',
-  close: 'Close',
-  link: 'Invitation link',
-  copy: 'Copy',
-  copied: 'Copied',
-  linkCopied: 'Link copied',
-  refused: 'Copying was refused',
-  refusedHelp: 'The browser refused to copy. The link is selected: copy it with the keyboard.',
-  send: 'Send link…',
-  /** The first words are strong. */
-  meaning: [
-    'Anyone with this link can read and edit everything',
-    ', earlier versions too. What they have read, you can’t take back.',
-  ],
-  qr: 'Invitation link, as a QR code',
-  scan: 'Scan it with a phone’s camera.',
-  leadsTo: (title: string): string => `Open “${title}” first`,
-  otherDevices: 'Works on this computer. Inviting other devices?',
-  localOnly:
+  title: t('sharing.title', 'Share this space'),
+  inviteMembers: t('sharing.inviteMembers', 'Or invite members to the whole space'),
+  close: t('sharing.close', 'Close'),
+  link: t('sharing.link', 'Invitation link'),
+  copy: t('sharing.copy', 'Copy'),
+  copied: t('sharing.copied', 'Copied'),
+  linkCopied: t('sharing.linkCopied', 'Link copied'),
+  refused: t('sharing.refused', 'Copying was refused'),
+  refusedHelp: t(
+    'sharing.refusedHelp',
+    'The browser refused to copy. The link is selected: copy it with the keyboard.',
+  ),
+  send: t('sharing.send', 'Send link…'),
+  meaning: rich(
+    'sharing.meaning',
+    '<b>Anyone with this link can read and edit everything</b>, earlier versions too. What they have read, you can’t take back.',
+    { b: bold },
+  ),
+  qr: t('sharing.qr', 'Invitation link, as a QR code'),
+  scan: t('sharing.scan', 'Scan it with a phone’s camera.'),
+  leadsTo: (title: string): string => t('sharing.leadsTo', 'Open “{title}” first', { title }),
+  otherDevices: t('sharing.otherDevices', 'Works on this computer. Inviting other devices?'),
+  localOnly: t(
+    'sharing.localOnly',
     'A “localhost” link only works on this computer. To invite phones on this network, start Peerloom with --lan.',
-  yourName: 'What should others call you?',
-  trouble: 'Trouble connecting?',
-  compare: 'Not sure it’s the right space? Both of you should see these words here:',
+  ),
+  yourName: t('sharing.yourName', 'What should others call you?'),
+  trouble: t('sharing.trouble', 'Trouble connecting?'),
+  compare: t('sharing.compare', 'Not sure it’s the right space? Both of you should see these words here:'),
 
   paste: {
-    title: 'Join without a server',
-    about:
+    title: t('sharing.paste.title', 'Join without a server'),
+    about: t(
+      'sharing.paste.about',
       'Use this when the server is down. Both of you open this space and send each other a code, by chat, email or QR code. The codes are useless without the space’s link.',
-    invite: 'Invite with a code',
-    create: 'Create a code',
-    toSend: 'Code to send',
-    replied: 'Code they replied with',
-    connect: 'Connect',
-    join: 'Join with a code',
-    sent: 'Code you were sent',
-    reply: 'Reply with a code',
-    toReply: 'Code to reply with',
-    asQr: (label: string): string => `${label}, as a QR code`,
-    connecting: 'Connecting…',
-    copied: 'Copied.',
-    copyRefused: 'The browser refused to copy. Select the text and copy it with the keyboard.',
-    failed: 'This browser couldn’t create a code.',
+    ),
+    invite: t('sharing.paste.invite', 'Invite with a code'),
+    create: t('sharing.paste.create', 'Create a code'),
+    toSend: t('sharing.paste.toSend', 'Code to send'),
+    replied: t('sharing.paste.replied', 'Code they replied with'),
+    connect: t('sharing.paste.connect', 'Connect'),
+    join: t('sharing.paste.join', 'Join with a code'),
+    sent: t('sharing.paste.sent', 'Code you were sent'),
+    reply: t('sharing.paste.reply', 'Reply with a code'),
+    toReply: t('sharing.paste.toReply', 'Code to reply with'),
+    asQr: (label: string): string => t('sharing.paste.asQr', '{label}, as a QR code', { label }),
+    connecting: t('sharing.paste.connecting', 'Connecting…'),
+    copied: t('sharing.paste.copied', 'Copied.'),
+    copyRefused: t(
+      'sharing.paste.copyRefused',
+      'The browser refused to copy. Select the text and copy it with the keyboard.',
+    ),
+    failed: t('sharing.paste.failed', 'This browser couldn’t create a code.'),
   },
 } as const;
 
 export const refusalWords: Readonly<Record<PastedRefusal, string>> = {
-  malformed: 'This code is incomplete. Copy all of it, from the first character to the last.',
-  version: 'This code is from a newer version. Reload Peerloom when its server is back.',
-  'other-space': 'This code is for another space, or for someone else.',
-  used: 'This code has been used. Ask for a new one.',
-  'wrong-text': 'This code belongs in the other field, or has expired.',
-  ourselves: 'You created this code yourself. Send it to the other person.',
-  linked: 'You’re already connected to them.',
+  malformed: t(
+    'sharing.refusal.malformed',
+    'This code is incomplete. Copy all of it, from the first character to the last.',
+  ),
+  version: t(
+    'sharing.refusal.version',
+    'This code is from a newer version. Reload Peerloom when its server is back.',
+  ),
+  'other-space': t('sharing.refusal.otherSpace', 'This code is for another space, or for someone else.'),
+  used: t('sharing.refusal.used', 'This code has been used. Ask for a new one.'),
+  'wrong-text': t('sharing.refusal.wrongText', 'This code belongs in the other field, or has expired.'),
+  ourselves: t('sharing.refusal.ourselves', 'You created this code yourself. Send it to the other person.'),
+  linked: t('sharing.refusal.linked', 'You’re already connected to them.'),
 };

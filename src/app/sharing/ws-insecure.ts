@@ -21,18 +21,17 @@ export class WsInsecure extends LitElement {
     const { port, hostname } = new URL(`http://${this.address}`);
     const shownPort = port === '' ? '80' : port;
     const local = `http://localhost${port === '' ? '' : `:${port}`}/`;
-    const [before, address, after] = words.lead(this.address);
-    const [open, trusted] = words.open;
+
     return html`<header>${mark}${wordmark}</header>
       <main>
         <h1>${words.title}</h1>
-        <p class="lead">${before}<code>${address}</code>${after}</p>
+        <p class="lead">${words.lead(html`<code translate="no">${this.address}</code>`)}</p>
         <h2>${words.here}</h2>
-        <p>${open}<a href=${local}>${local}</a>${trusted}</p>
+        <p>${words.open(html`<a translate="no" href=${local}>${local}</a>`)}</p>
         <h2>${words.certificate}</h2>
-        <pre>npm start -- --lan</pre>
+        <pre translate="no">npm start -- --lan</pre>
         <h2>${words.proxy}</h2>
-        <pre>
+        <pre translate="no">
 ${hostname === '' ? 'example.org' : hostname} {
   reverse_proxy localhost:${shownPort}
 }</pre>

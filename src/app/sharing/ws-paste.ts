@@ -72,7 +72,9 @@ export class WsPaste extends LitElement {
         this.spaceId === ''
           ? html`<summary>${words.title}</summary>`
           : html`<summary>${all.trouble}</summary>
-              <p>${all.compare} <strong>${wordsOf(fromHex(this.spaceId)).join(' ')}</strong></p>
+              <p>
+                ${all.compare} <strong translate="no">${wordsOf(fromHex(this.spaceId)).join(' ')}</strong>
+              </p>
               <h3 class="server">${words.title}</h3>`
       }
       <p>${words.about}</p>

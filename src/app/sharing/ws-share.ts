@@ -31,8 +31,8 @@ export class WsShare extends LitElement {
   @state() private leads = true;
   /** Counts the openings: each begins with the link that this device came by. */
   @state() private opened = 0;
-  /** What the link gives. The first words are strong. */
-  @state() private meaning: readonly string[] = [];
+  /** What the link gives. */
+  @state() private meaning: readonly unknown[] = [];
   /** Nobody has chosen our name yet, so the dialog asks for it. */
   @state() private isUnnamed = false;
   @state() private copied: 'not-yet' | 'copied' | 'refused' = 'not-yet';
@@ -191,7 +191,7 @@ export class WsShare extends LitElement {
 
   #link(): TemplateResult {
     const [copied, invitation, document] = [this.copied, this.#href, this.#document];
-    const [strong, rest] = this.meaning;
+
     return html`<div class="row">
         <input
           class="link"
@@ -234,7 +234,7 @@ export class WsShare extends LitElement {
           />${words.leadsTo(document.shown)}</label
         >`
       }
-      <p><b>${strong}</b>${rest}</p>
+      <p>${this.meaning}</p>
       <ws-delivery
         .mailbox=${this.session?.mailbox}
         .view=${this.view}

@@ -8,7 +8,7 @@ import { preload } from '../chunks.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { isDrawnName } from '../people/first-profile.ts';
 import { nameField } from '../people/name-field.ts';
-import { waitingWords, words } from './joining.ts';
+import { waitingWords, words } from './joining-words.ts';
 import type { PastedTexts } from '../session/network-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';

@@ -1,13 +1,22 @@
 /** Says how many devices have every change, and which are behind. Pure. */
 import type { FullCopies } from '../../replica/full-copies.ts';
 import { nameOf } from '../../ui/names.ts';
-import { changesOf } from '../../ui/quantities.ts';
 import { listOf } from '../../ui/format.ts';
 import type { DeviceView } from '../session/devices.ts';
+import { t } from '../../ui/messages.ts';
 
-const numbers = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
-const inWords = (count: number): string => numbers[count] ?? String(count);
-const capital = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
+const inWords = (count: number): string =>
+  t(
+    'copies.number',
+    '{count, plural, one {one} =2 {two} =3 {three} =4 {four} =5 {five} =6 {six} =7 {seven} =8 {eight} =9 {nine} =10 {ten} other {#}}',
+    { count },
+  );
+const atStart = (count: number): string =>
+  t(
+    'copies.numberAtStart',
+    '{count, plural, one {One} =2 {Two} =3 {Three} =4 {Four} =5 {Five} =6 {Six} =7 {Seven} =8 {Eight} =9 {Nine} =10 {Ten} other {#}}',
+    { count },
+  );
 
 /**
  * How many devices have everything. `missing`: changes that were shown here before, and that nobody
@@ -15,13 +24,26 @@ const capital = (words: string): string => words.charAt(0).toUpperCase() + words
  */
 export function copiesWords({ holding, known, coming }: FullCopies, missing: number): string {
   if (missing > 0)
-    return `${changesOf(missing)} you saw here before ${missing === 1 ? 'is' : 'are'} missing.`;
-  if (coming > 0) return 'Saving the latest changes…';
-  if (known === 1) return 'Only on this device so far.';
-  if (holding === 0) return `${known === 2 ? 'Neither device' : 'No device'} has everything yet.`;
+    return t(
+      'copies.changeChangesYou',
+      '{missing, plural, one {{missing} change} other {{missing} changes}} you saw here before {missing, plural, one {is} other {are}} missing.',
+      { missing },
+    );
+  if (coming > 0) return t('copies.savingLatestChanges', 'Saving the latest changes…');
+  if (known === 1) return t('copies.onlyOnDevice', 'Only on this device so far.');
+  if (holding === 0)
+    return known === 2
+      ? t('copies.neitherDeviceHas', 'Neither device has everything yet.')
+      : t('copies.noDeviceHas', 'No device has everything yet.');
   if (holding === known)
-    return known === 2 ? 'Both devices have everything.' : `All ${inWords(known)} devices have everything.`;
-  return `${capital(inWords(holding))} of ${inWords(known)} devices ${holding === 1 ? 'has' : 'have'} everything.`;
+    return known === 2
+      ? t('copies.bothDevicesHave', 'Both devices have everything.')
+      : t('copies.allDevicesHave', 'All {known} devices have everything.', { known: inWords(known) });
+  return t(
+    'copies.devicesHasEverything',
+    '{number} of {known} devices {holding, plural, one {has} other {have}} everything.',
+    { number: atStart(holding), known: inWords(known), holding },
+  );
 }
 
 interface Behind {
@@ -37,12 +59,27 @@ export function behindWords(behind: readonly Behind[]): string {
   const silent = behind.filter(({ lacks }) => lacks === undefined);
   const said = known
     .slice(0, behindShown)
-    .map(({ name, lacks = 0 }) => `${nameOf(name)} is ${changesOf(lacks)} behind.`);
+    .map(({ name, lacks = 0 }) =>
+      t(
+        'copies.behind.said',
+        '{name} is {lacks, plural, one {{lacks} change} other {{lacks} changes}} behind.',
+        { name: nameOf(name), lacks },
+      ),
+    );
   const more = known.length - said.length;
-  if (more > 0) said.push(`${String(more)} more ${more === 1 ? 'is' : 'are'} behind.`);
+  if (more > 0)
+    said.push(
+      t('copies.behind.moreBehind', '{more} more {more, plural, one {is} other {are}} behind.', { more }),
+    );
   if (silent.length > 0) {
     const who = listOf(silent.map(({ name }) => nameOf(name)));
-    said.push(`${who} ${silent.length === 1 ? 'hasn’t' : 'haven’t'} been online since you opened this tab.`);
+    said.push(
+      t(
+        'copies.behind.hasntBeenOnline',
+        '{who} {count, plural, one {hasn’t} other {haven’t}} been online since you opened this tab.',
+        { who, count: silent.length },
+      ),
+    );
   }
   return said.join(' ');
 }
@@ -51,5 +88,9 @@ export function behindWords(behind: readonly Behind[]): string {
 export function protectedWords(others: readonly Pick<DeviceView, 'isProtected' | 'lacks'>[]): string {
   const safe = others.filter(({ isProtected, lacks }) => isProtected && lacks === 0).length;
   if (safe === 0) return '';
-  return `${capital(inWords(safe))} other ${safe === 1 ? 'copy is' : 'copies are'} protected from being cleared.`;
+  return t(
+    'copies.protected',
+    '{number} other {safe, plural, one {copy is} other {copies are}} protected from being cleared.',
+    { number: atStart(safe), safe },
+  );
 }

@@ -5,9 +5,8 @@ import type { SyncStatus } from '../../replica/status.ts';
 import { behindWords, copiesWords, protectedWords } from './copy-words.ts';
 import type { IconName } from '../../ui/all-icons.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import { notKeptReason } from '../../ui/pill-words.ts';
 import type { Tone } from '../../ui/pill-words.ts';
-import { changesOf } from '../../ui/quantities.ts';
+import { t } from '../../ui/messages.ts';
 
 /** One line of evidence behind the pill. */
 export interface Evidence {
@@ -28,7 +27,14 @@ export function evidence(view: Seen): readonly Evidence[] {
   return [
     copiesEvidence(view),
     ...(mailbox?.isOn === true
-      ? [{ key: 'mailbox', icon: 'signaling', label: 'Encrypted copy', ...mailbox.evidence } as const]
+      ? [
+          {
+            key: 'mailbox',
+            icon: 'signaling',
+            label: t('evidence.label', 'Encrypted copy'),
+            ...mailbox.evidence,
+          } as const,
+        ]
       : []),
     { ...diskEvidence(view, isReader), isDetail: calm.keeping.type !== 'not-kept' },
     ...verificationEvidence(calm.verification),
@@ -46,7 +52,7 @@ function copiesEvidence({ calm, devices, missing, mailbox }: Seen): Evidence {
       key: 'copies',
       icon: 'devices',
       tone: 'calm',
-      label: 'No other device has joined yet.',
+      label: t('evidence.copies.label', 'No other device has joined yet.'),
       sentence: '',
     };
   const isAll = missing === 0 && holding === known;
@@ -59,17 +65,19 @@ function copiesEvidence({ calm, devices, missing, mailbox }: Seen): Evidence {
     label: copiesWords(calm.copies, missing),
     sentence:
       known === 1
-        ? 'Share it or back it up to have a second copy.'
+        ? t('evidence.copies.sentence', 'Share it or back it up to have a second copy.')
         : behindWords(behind.map(({ deviceId, lacks }) => ({ name: names.get(deviceId) ?? '', lacks }))),
   };
 }
 
 function diskEvidence({ calm: { keeping }, isProtected, devices }: Seen, isReader: boolean): Evidence {
-  const saved = isReader ? 'It keeps a copy for you to read.' : 'Everything you wrote is saved.';
+  const saved = isReader
+    ? t('evidence.disk.saved.keepsCopyFor', 'It keeps a copy for you to read.')
+    : t('evidence.disk.saved.everythingYouWrote', 'Everything you wrote is saved.');
   const clearing = isProtected
-    ? 'The browser won’t clear it.'
-    : 'The browser may clear it when space runs low.';
-  const line = { key: 'disk', icon: 'disk', label: 'This device' } as const;
+    ? t('evidence.disk.clearing.browserWontClear', 'The browser won’t clear it.')
+    : t('evidence.disk.clearing.browserMayClear', 'The browser may clear it when space runs low.');
+  const line = { key: 'disk', icon: 'disk', label: t('evidence.disk.label', 'This device') } as const;
   switch (keeping.type) {
     case 'kept':
       return {
@@ -78,12 +86,24 @@ function diskEvidence({ calm: { keeping }, isProtected, devices }: Seen, isReade
         sentence: `${saved} ${clearing} ${protectedWords(devices.others)}`.trim(),
       };
     case 'keeping':
-      return { ...line, tone: 'calm', sentence: `Saving ${changesOf(keeping.changes)}.` };
+      return {
+        ...line,
+        tone: 'calm',
+        sentence: t(
+          'evidence.disk.keeping.sentence',
+          'Saving {changes, plural, one {{changes} change} other {{changes} changes}}.',
+          { changes: keeping.changes },
+        ),
+      };
     case 'not-kept':
       return {
         ...line,
         tone: 'broken',
-        sentence: `Not saved, because ${notKeptReason(keeping.reason)}. ${changesOf(keeping.changes)} exist in this tab only, and nobody else gets them.`,
+        sentence: t(
+          'evidence.notSaved',
+          '{reason, select, full {Not saved, because this disk is full.} outdated {Not saved, because a newer version is open in another tab.} closed {Not saved, because the browser closed the storage.} crowded {Not saved, because this space is full.} other {Not saved, because the disk doesn’t answer.}} {count, plural, one {{count} change} other {{count} changes}} exist in this tab only, and nobody else gets them.',
+          { reason: keeping.reason, count: keeping.changes },
+        ),
       };
     default:
       return assertNever(keeping);
@@ -93,30 +113,50 @@ function diskEvidence({ calm: { keeping }, isProtected, devices }: Seen, isReade
 /** The page is shown as it was saved. It is checked against the log while people write. */
 function verificationEvidence(verification: Verification): Evidence[] {
   if (verification.type === 'verified') return [];
-  const line = { key: 'proof', icon: 'disk', tone: 'calm', label: 'Not yet verified' } as const;
+  const line = {
+    key: 'proof',
+    icon: 'disk',
+    tone: 'calm',
+    label: t('evidence.verification.label', 'Not yet verified'),
+  } as const;
   if (verification.type === 'promised')
     return [
       {
         ...line,
-        sentence: `You see the space as another device has it. Peerloom has checked ${String(verification.done)} of ${changesOf(verification.of)} behind it${verification.isStalled ? ', and waits for a device that has the rest' : ''}. Until then, this device doesn’t count as a copy.`,
+        sentence: t(
+          'evidence.verification.youSeeSpace',
+          'You see the space as another device has it. Peerloom has checked {done} of {of, plural, one {{of} change} other {{of} changes}} behind it{isStalled, select, true {, and waits for a device that has the rest} other {}}. Until then, this device doesn’t count as a copy.',
+          { done: verification.done, of: verification.of, isStalled: verification.isStalled },
+        ),
       },
     ];
   if (verification.type === 'refuted')
     return [
       {
         ...line,
-        sentence: 'The saved page doesn’t match the changes behind it. Peerloom is rebuilding it from those.',
+        sentence: t(
+          'evidence.verification.savedPageDoesnt',
+          'The saved page doesn’t match the changes behind it. Peerloom is rebuilding it from those.',
+        ),
       },
     ];
   const { type, done, of } = verification;
-  const progress = `${String(done)} of ${changesOf(of)}`;
+
   return [
     {
       ...line,
       sentence:
         type === 'reading'
-          ? `You see the page as it was saved last. Peerloom has read ${progress} behind it, and connects to others after that.`
-          : `You see the page as it was saved last. Peerloom has checked ${progress} behind it.`,
+          ? t(
+              'evidence.verification.youSeePage',
+              'You see the page as it was saved last. Peerloom has read {done} of {of, plural, one {{of} change} other {{of} changes}} behind it, and connects to others after that.',
+              { done, of },
+            )
+          : t(
+              'evidence.verification.youSeePageAs',
+              'You see the page as it was saved last. Peerloom has checked {done} of {of, plural, one {{of} change} other {{of} changes}} behind it.',
+              { done, of },
+            ),
     },
   ];
 }
@@ -127,42 +167,78 @@ function damageEvidence(lost: number): Evidence {
     key: 'damage',
     icon: 'disk',
     tone: 'broken',
-    label: 'Damage',
-    sentence: `This device can’t read ${changesOf(lost)} it had saved. They come back when a device that has them is online.`,
+    label: t('evidence.damage.label', 'Damage'),
+    sentence: t(
+      'evidence.damage.sentence',
+      'This device can’t read {lost, plural, one {{lost} change} other {{lost} changes}} it had saved. They come back when a device that has them is online.',
+      { lost },
+    ),
   };
 }
 
 function networkEvidence({ online }: SyncStatus, isSwitchedOn: boolean, isReader: boolean): Evidence {
-  const then = isReader ? 'New changes arrive' : 'Keep writing: your changes are sent';
-  const line = { key: 'network', label: 'Network' } as const;
+  const line = { key: 'network', label: t('evidence.network.label', 'Network') } as const;
   if (online)
-    return { ...line, icon: 'online', tone: 'safe', sentence: 'Switch it off to work offline in this tab.' };
+    return {
+      ...line,
+      icon: 'online',
+      tone: 'safe',
+      sentence: t('evidence.network.switchOffWork', 'Switch it off to work offline in this tab.'),
+    };
   return {
     ...line,
     icon: 'offline',
     tone: 'waiting',
     sentence: isSwitchedOn
-      ? `This device is offline. ${then} when it’s back online.`
-      : `You switched it off in this tab. ${then} when you switch it on.`,
+      ? t(
+          'evidence.network.deviceOfflineNew',
+          'This device is offline. {isReader, select, true {New changes arrive when it’s back online.} other {Keep writing: your changes are sent when it’s back online.}}',
+          { isReader },
+        )
+      : t(
+          'evidence.network.youSwitchedOff',
+          'You switched it off in this tab. {isReader, select, true {New changes arrive when you switch it on.} other {Keep writing: your changes are sent when you switch it on.}}',
+          { isReader },
+        ),
   };
 }
 
 function serverEvidence({ signaling }: SyncStatus): Evidence {
-  const line = { key: 'server', icon: 'signaling', label: 'Server' } as const;
+  const line = { key: 'server', icon: 'signaling', label: t('evidence.server.label', 'Server') } as const;
   switch (signaling) {
     case 'connected':
-      return { ...line, tone: 'safe', sentence: 'Connected. It helps your devices find each other.' };
+      return {
+        ...line,
+        tone: 'safe',
+        sentence: t(
+          'evidence.server.connected.sentence',
+          'Connected. It helps your devices find each other.',
+        ),
+      };
     case 'connecting':
-      return { ...line, tone: 'calm', sentence: 'Connecting…' };
+      return { ...line, tone: 'calm', sentence: t('evidence.server.connecting.sentence', 'Connecting…') };
     case 'unreachable':
       return {
         ...line,
         tone: 'waiting',
-        sentence: 'The server doesn’t answer; trying again. People already connected stay connected.',
+        sentence: t(
+          'evidence.server.unreachable.sentence',
+          'The server doesn’t answer; trying again. People already connected stay connected.',
+        ),
       };
     case 'off':
-      return { ...line, tone: 'calm', sentence: 'Not connected while the network is off.' };
+      return {
+        ...line,
+        tone: 'calm',
+        sentence: t('evidence.server.off.sentence', 'Not connected while the network is off.'),
+      };
     default:
       return assertNever(signaling);
   }
 }
+
+export const words = {
+  network: t('evidence.network', 'Network'),
+  networkView: t('evidence.networkView', 'Network view'),
+  check: t('evidence.check', 'Check the connection'),
+};

@@ -21,19 +21,19 @@ export const styles = css`
     margin-top: 2px;
   }
   dd {
-    padding-left: 27px;
+    padding-inline-start: 27px;
     color: var(--ink-2);
     font-variant-numeric: tabular-nums;
     text-wrap: pretty;
   }
   .lever {
     position: absolute;
-    right: 0;
+    inset-inline-end: 0;
     top: -2px;
     padding: 0;
   }
   .lever + dd {
-    padding-right: 56px;
+    padding-inline-end: 56px;
   }
   summary {
     margin: 4px 0 4px 27px;
@@ -44,7 +44,7 @@ export const styles = css`
     align-items: baseline;
     gap: 4px 20px;
     margin-top: 12px;
-    padding-left: 27px;
+    padding-inline-start: 27px;
   }
   .more > * {
     min-height: 24px;

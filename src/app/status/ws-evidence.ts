@@ -2,7 +2,7 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
-import { evidence, type Evidence } from './evidence-words.ts';
+import { words, evidence, type Evidence } from './evidence-words.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { base, tones } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
@@ -13,6 +13,7 @@ import '../../ui/ws-switch.ts';
 import type { WsSwitch } from '../../ui/ws-switch.ts';
 import { closeOnBack } from '../../ui/back.ts';
 import { detailsLabel, detailsStyles } from './notice-text.ts';
+import { errorDetails } from './error-details.ts';
 
 @customElement('ws-evidence')
 export class WsEvidence extends LitElement {
@@ -31,14 +32,17 @@ export class WsEvidence extends LitElement {
     tell(this, 'evidence-left');
   }
 
-  #line({ key, tone, icon, label, sentence }: Evidence, { networkSwitch }: SessionView): TemplateResult {
+  #line(
+    { key, tone, icon, label, sentence }: Evidence,
+    { networkSwitch, mailbox }: SessionView,
+  ): TemplateResult {
     return html`<div class="line">
       <dt><span class=${tone}>${icons[icon]}</span>${label}</dt>
       ${
         key === 'network'
           ? html`<dd class="lever">
               <ws-switch
-                label="Network"
+                label=${words.network}
                 .checked=${live(networkSwitch)}
                 @change=${(event: Event) =>
                   tell(this, 'network-switched', (event.currentTarget as WsSwitch).checked)}
@@ -46,7 +50,7 @@ export class WsEvidence extends LitElement {
             </dd>`
           : nothing
       }
-      ${sentence === '' ? nothing : html`<dd>${sentence}</dd>`}
+      ${sentence === '' ? nothing : html`<dd>${sentence}${key === 'mailbox' ? errorDetails(mailbox?.localError) : nothing}</dd>`}
     </div>`;
   }
 
@@ -66,9 +70,9 @@ export class WsEvidence extends LitElement {
             tell(this, 'network-view-pressed');
           }}
         >
-          Network view
+          ${words.networkView}
         </button>
-        <a href=${connectionHref} @click=${() => this.#leave()}>Check the connection</a>
+        <a href=${connectionHref} @click=${() => this.#leave()}>${words.check}</a>
       </p>
       <details>
         <summary>${detailsLabel}</summary>

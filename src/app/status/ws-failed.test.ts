@@ -28,9 +28,10 @@ test.each(['light', 'dark'])(
   },
 );
 
-test.each(['The quota has been exceeded.', 'The quota has been exceeded', ''])(
-  'a sentence of the browser’s ends in one full stop: %j',
-  said => {
-    expect(storageFailed(said).reason).not.toMatch(/\.\.|\.”\.|“”/);
-  },
-);
+test('the browser’s own text is under Details', async () => {
+  showFailed(root(), storageFailed('The quota has been exceeded.'));
+  const raw = page.getByText('The quota has been exceeded.');
+  await expect.element(raw).not.toBeVisible();
+  await page.getByText('Details').click();
+  await expect.element(raw).toBeVisible();
+});

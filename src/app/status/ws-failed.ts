@@ -3,8 +3,9 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { icons, mark, wordmark } from '../../ui/icons.ts';
 import { base, brand } from '../../ui/base.styles.ts';
-import { failureWords as words, type Failure, type Remedy } from './failures.ts';
+import { failureWords as words, type Failure, type Remedy } from './failure-words.ts';
 import { notice } from './notice.styles.ts';
+import { errorDetails } from './error-details.ts';
 
 @customElement('ws-failed')
 export class WsFailed extends LitElement {
@@ -33,7 +34,7 @@ export class WsFailed extends LitElement {
   override render(): TemplateResult | typeof nothing {
     const { failure, copied } = this;
     if (failure === undefined) return nothing;
-    const { title, reason, ways = [] } = failure;
+    const { title, reason, details, ways = [] } = failure;
     return html`<header>${mark}${wordmark}</header>
       <main>
         <h1>${title}</h1>
@@ -43,6 +44,7 @@ export class WsFailed extends LitElement {
           ${copied === 'copied' ? words.copied : copied === 'refused' ? words.refused : nothing}
         </p>
         ${copied === 'refused' ? html`<input readonly aria-label=${words.link} .value=${this.#link} />` : nothing}
+        ${errorDetails(details)}
       </main>`;
   }
 

@@ -77,7 +77,7 @@ export const styles = css`
     }
     .words {
       white-space: normal;
-      text-align: left;
+      text-align: start;
       font-size: 13px;
       line-height: 18px;
     }

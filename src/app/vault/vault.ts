@@ -2,7 +2,7 @@
 import { decodeKeepFragment } from '../../vault/link.ts';
 import { linkOf } from '../session/page-servers.ts';
 import { invitationHere, serversInvitedTo } from '../sharing/invitation.ts';
-import { invalidLink, type Failure, type Remedy } from '../status/failures.ts';
+import { invalidLink, type Failure, type Remedy } from '../status/failure-words.ts';
 import { words } from './words.ts';
 import './ws-vault.ts';
 

@@ -1,111 +1,162 @@
 /** What is said about a vault. */
 import type { Fetched } from '../../space/vault/fetch.ts';
 import { bytesOf, duration } from '../../ui/format.ts';
-import { changesOf, countOf } from '../../ui/quantities.ts';
 import type { VaultFault, VaultOutcome, VaultReading } from '../session/vault-session.ts';
+import { bold, boldWarning } from '../../ui/bold.ts';
+import { rich, t } from '../../ui/messages.ts';
 
 export const words = {
-  about:
+  about: t(
+    'vault.about',
     'A vault keeps an encrypted backup of this space on a computer that can’t read it, such as a neighbour’s. If all your devices are lost, the space comes back from there. It doesn’t hold attached files.',
-  limits:
+  ),
+  limits: t(
+    'vault.limits',
     'The person who runs it sees sizes, times and network addresses, and can lose the copy or give you an old one. If they were ever in this space, they can read the files from that time.',
-  setUp: 'Set up a vault',
-  setUpAnother: 'Set up another',
-  readers: 'Only those who can edit can set one up.',
-  run: 'Send this command to the person who will run the vault. Its keep link doesn’t open the space.',
+  ),
+  setUp: t('vault.setUp', 'Set up a vault'),
+  setUpAnother: t('vault.setUpAnother', 'Set up another'),
+  readers: t('vault.readers', 'Only those who can edit can set one up.'),
+  run: t(
+    'vault.run',
+    'Send this command to the person who will run the vault. Its keep link doesn’t open the space.',
+  ),
   command: (link: string): string => `peerloom-peer --vault --data peerloom-vault --link '${link}'`,
-  copyCommand: 'Copy command',
-  copyLink: 'Copy keep link',
-  copied: 'Copied.',
-  copyRefused: 'The browser refused to copy. Select the text and copy it with the keyboard.',
-  waiting: 'Waiting for the vault to start. This device fills it as soon as both are online.',
-  cancel: 'Cancel',
-  keepBoth: [
-    'Keep both links somewhere safe, away from this device:',
-    'the keep link and the link of this space. You need both to get the space back. Never give the link of the space to the person who runs the vault.',
-  ],
-  changed: [
-    'The keep link has changed,',
-    'because this space got a new link. Save both links again: those you saved before won’t bring the space back. The vault keeps running as it is.',
-  ],
-  changedRemark:
+  copyCommand: t('vault.copyCommand', 'Copy command'),
+  copyLink: t('vault.copyLink', 'Copy keep link'),
+  copied: t('vault.copied', 'Copied.'),
+  copyRefused: t(
+    'vault.copyRefused',
+    'The browser refused to copy. Select the text and copy it with the keyboard.',
+  ),
+  waiting: t(
+    'vault.waiting',
+    'Waiting for the vault to start. This device fills it as soon as both are online.',
+  ),
+  cancel: t('vault.cancel', 'Cancel'),
+  keepBoth: rich(
+    'vault.keepBoth',
+    '<b>Keep both links somewhere safe, away from this device:</b> the keep link and the link of this space. You need both to get the space back. Never give the link of the space to the person who runs the vault.',
+    { b: bold },
+  ),
+  changed: rich(
+    'vault.changed',
+    '<b>The keep link has changed,</b> because this space got a new link. Save both links again: those you saved before won’t bring the space back. The vault keeps running as it is.',
+    { b: boldWarning },
+  ),
+  changedRemark: t(
+    'vault.changedRemark',
     'The keep link of your vault has changed. Save both links again, in Settings, under Advanced.',
-  awaitsKey: [
-    'The vault doesn’t have its new key yet.',
-    'It gets it when it’s online together with the device that set it up. Until then only the links you saved before bring the space back, so keep them. Afterwards only the new ones do.',
-  ],
-  noSpaceLink: 'This space has no link right now. Share says what to do.',
-  saveBoth: 'Save both links',
-  fileName: (name: string, day: string): string => `${name} ${day} vault links`,
+  ),
+  awaitsKey: rich(
+    'vault.awaitsKey',
+    '<b>The vault doesn’t have its new key yet.</b> It gets it when it’s online together with the device that set it up. Until then only the links you saved before bring the space back, so keep them. Afterwards only the new ones do.',
+    { b: boldWarning },
+  ),
+  noSpaceLink: t('vault.noSpaceLink', 'This space has no link right now. Share says what to do.'),
+  saveBoth: t('vault.saveBoth', 'Save both links'),
+  fileName: (name: string, day: string): string =>
+    t('vault.fileName', '{name} {day} vault links', { name, day }),
   file: (name: string, spaceLink: string, keepLink: string): string =>
-    `The link of the space “${name}”:
-
-${spaceLink}
-
-The keep link of its vault:
-
-${keepLink}
-
-To get the space back, open the first link in any browser, choose “I had this space before”, then
-“Fetch from a vault…”, and paste the second.
-Removing someone or making a new link changes both links: save them again then.
-
-Anyone who has the first link can get into the space. Don’t give it to the person who runs the vault.
-`,
-  saved: (name: string): string => `Saved as ${name}.`,
-  fromHere: 'This device adds what’s new every ten minutes, while the space is open here.',
-  fromOther: 'The device that set it up keeps it fresh. If that device is lost, set up another vault.',
-  out: [
-    'The device that set up this vault is no longer in the space.',
-    'The vault gets nothing new. Set up another.',
-  ],
-  asking: 'Asking the vault…',
+    t(
+      'vault.file',
+      'The link of the space “{name}”:\n\n{spaceLink}\n\nThe keep link of its vault:\n\n{keepLink}\n\nTo get the space back, open the first link in any browser, choose “I had this space before”, then\n“Fetch from a vault…”, and paste the second.\nRemoving someone or making a new link changes both links: save them again then.\n\nAnyone who has the first link can get into the space. Don’t give it to the person who runs the vault.\n',
+      { name, spaceLink, keepLink },
+    ),
+  saved: (name: string): string => t('vault.saved', 'Saved as {name}.', { name }),
+  fromHere: t(
+    'vault.fromHere',
+    'This device adds what’s new every ten minutes, while the space is open here.',
+  ),
+  fromOther: t(
+    'vault.fromOther',
+    'The device that set it up keeps it fresh. If that device is lost, set up another vault.',
+  ),
+  out: rich(
+    'vault.out',
+    '<b>The device that set up this vault is no longer in the space.</b> The vault gets nothing new. Set up another.',
+    { b: boldWarning },
+  ),
+  asking: t('vault.asking', 'Asking the vault…'),
   behind: (count: number): string =>
-    count === 0 ? 'This device has sent it everything.' : `Not there yet: ${changesOf(count)}.`,
-  damaged: 'A file there is damaged.',
-  update: 'Bring up to date',
-  updated: 'The vault is up to date.',
-  working: 'Working…',
-  fetch: 'Fetch from it',
-  stop: 'Stop using it',
-  stopSure: 'Stop for everyone? The files stay there until the person who runs it deletes its folder.',
-  stopYes: 'Stop for everyone',
-  fetchFrom: 'Fetch from a vault…',
-  keepLink: 'Keep link of the vault',
-  fetchNow: 'Fetch',
+    count === 0
+      ? t('vault.behind.deviceHasSent', 'This device has sent it everything.')
+      : t(
+          'vault.behind.notThereYet',
+          'Not there yet: {count, plural, one {{count} change} other {{count} changes}}.',
+          { count },
+        ),
+  damaged: t('vault.damaged', 'A file there is damaged.'),
+  update: t('vault.update', 'Bring up to date'),
+  updated: t('vault.updated', 'The vault is up to date.'),
+  working: t('vault.working', 'Working…'),
+  fetch: t('vault.fetch', 'Fetch from it'),
+  stop: t('vault.stop', 'Stop using it'),
+  stopSure: t(
+    'vault.stopSure',
+    'Stop for everyone? The files stay there until the person who runs it deletes its folder.',
+  ),
+  stopYes: t('vault.stopYes', 'Stop for everyone'),
+  fetchFrom: t('vault.fetchFrom', 'Fetch from a vault…'),
+  keepLink: t('vault.keepLink', 'Keep link of the vault'),
+  fetchNow: t('vault.fetchNow', 'Fetch'),
   opened: {
-    title: 'This is the keep link of a vault',
-    reason:
+    title: t('vault.opened.title', 'This is the keep link of a vault'),
+    reason: t(
+      'vault.opened.reason',
       'It opens no space. To run the vault, give it to peerloom-peer --vault. To get a space back from the vault, open the link of that space, choose “I had this space before”, then “Fetch from a vault…”, and paste this link there.',
+    ),
   },
 } as const;
 
-const ago = (ms: number): string => (ms < 90_000 ? 'just now' : `${duration(ms)} ago`);
+const justNowMs = 90_000;
 
 export function readingSentence({ files, bytes, bytesMax, newestMs }: VaultReading, nowMs: number): string {
-  if (newestMs === undefined) return 'The vault is empty.';
-  const size = `${bytesOf(bytes)} of at most ${bytesOf(bytesMax)}`;
-  return `The vault has ${countOf(files, 'file')}, ${size}. The newest came ${ago(nowMs - newestMs)}.`;
+  if (newestMs === undefined) return t('vault.reading.vaultEmpty', 'The vault is empty.');
+  const ageMs = nowMs - newestMs;
+  return t(
+    'vault.reading.vaultHasFile',
+    'The vault has {files, plural, one {# file} other {# files}}, {bytes} of at most {bytesMax}. The newest came {isJustNow, select, true {just now} other {{duration} ago}}.',
+    {
+      files,
+      bytes: bytesOf(bytes),
+      bytesMax: bytesOf(bytesMax),
+      isJustNow: ageMs < justNowMs,
+      duration: duration(ageMs),
+    },
+  );
 }
 
-const strange = 'The vault answered in a way that this version doesn’t understand.';
+const strange = t('vault.strange', 'The vault answered in a way that this version doesn’t understand.');
 
 export const faultWords: Readonly<Record<VaultFault, string>> = {
-  offline: 'You’re offline, so the vault can’t be reached.',
-  'no-server': 'The server can’t be reached, so the vault can’t be found.',
-  away: 'The vault doesn’t answer. It may be switched off, or have a newer keep link.',
-  cut: 'The connection to the vault broke off. Try again.',
-  quota: 'The vault is full. Ask the person who runs it to raise --vault-max.',
-  'disk-full': 'The vault’s disk is full. What it has is still there.',
-  'disk-failed': 'The vault’s disk failed. Tell the person who runs it.',
-  'not-owner': 'Only the device that set up the vault can change it.',
-  'no-such-file': 'The vault’s files changed meanwhile. Try again.',
-  'not-kept': 'This device can’t save changes right now, so the vault has to wait.',
-  'newer-version': 'The vault has files from a newer version. Reload to get it.',
-  'too-large': 'This space is too large for a vault.',
-  unreadable: 'This device couldn’t read its own copy. The vault keeps what it has.',
-  'no-link': 'That isn’t a keep link. Copy all of it, from https:// to the last letter.',
-  'space-link': 'That’s the link of a space. Paste the keep link, which the vault was started with.',
+  offline: t('vault.fault.offline', 'You’re offline, so the vault can’t be reached.'),
+  'no-server': t('vault.fault.noServer', 'The server can’t be reached, so the vault can’t be found.'),
+  away: t('vault.fault.away', 'The vault doesn’t answer. It may be switched off, or have a newer keep link.'),
+  cut: t('vault.fault.cut', 'The connection to the vault broke off. Try again.'),
+  quota: t('vault.fault.quota', 'The vault is full. Ask the person who runs it to raise --vault-max.'),
+  'disk-full': t('vault.fault.diskFull', 'The vault’s disk is full. What it has is still there.'),
+  'disk-failed': t('vault.fault.diskFailed', 'The vault’s disk failed. Tell the person who runs it.'),
+  'not-owner': t('vault.fault.notOwner', 'Only the device that set up the vault can change it.'),
+  'no-such-file': t('vault.fault.noSuchFile', 'The vault’s files changed meanwhile. Try again.'),
+  'not-kept': t('vault.fault.notKept', 'This device can’t save changes right now, so the vault has to wait.'),
+  'newer-version': t(
+    'vault.fault.newerVersion',
+    'The vault has files from a newer version. Reload to get it.',
+  ),
+  'too-large': t('vault.fault.tooLarge', 'This space is too large for a vault.'),
+  unreadable: t(
+    'vault.fault.unreadable',
+    'This device couldn’t read its own copy. The vault keeps what it has.',
+  ),
+  'no-link': t(
+    'vault.fault.noLink',
+    'That isn’t a keep link. Copy all of it, from https:// to the last letter.',
+  ),
+  'space-link': t(
+    'vault.fault.spaceLink',
+    'That’s the link of a space. Paste the keep link, which the vault was started with.',
+  ),
   unknown: strange,
   nonsense: strange,
   'out-of-turn': strange,
@@ -114,20 +165,50 @@ export const faultWords: Readonly<Record<VaultFault, string>> = {
 
 export function fetchedSentence(fetched: VaultOutcome<Fetched>): string {
   if (!fetched.ok) return faultWords[fetched.reason];
-  const { added, refused, ageMs } = fetched;
-  const got = added === 0 ? 'Nothing was added.' : `${changesOf(added)} added from the vault.`;
+  const { added, refused, ageMs = 0 } = fetched;
+  const got =
+    added === 0
+      ? t('vault.fetched.got.nothingWasAdded', 'Nothing was added.')
+      : t(
+          'vault.fetched.got.changeChangesAdded',
+          '{added, plural, one {{added} change} other {{added} changes}} added from the vault.',
+          { added },
+        );
   switch (refused) {
     case undefined:
-      return `${added === 0 ? 'You already have everything in the vault.' : got} Its newest file came ${ago(ageMs ?? 0)}.`;
+      return [
+        added === 0 ? t('vault.fetched.youAlreadyHave', 'You already have everything in the vault.') : got,
+        t(
+          'vault.fetched.newestFileCame',
+          'Its newest file came {isJustNow, select, true {just now} other {{duration} ago}}.',
+          { isJustNow: ageMs < justNowMs, duration: duration(ageMs) },
+        ),
+      ].join(' ');
     case 'empty':
-      return 'The vault is empty.';
+      return t('vault.fetched.empty', 'The vault is empty.');
     case 'another-space':
-      return `The vault’s files don’t open with this link of the space. They’re damaged, of another space, or from before or after a new link was made. Open the link that was saved with the keep link. ${got}`;
+      return t(
+        'vault.fetched.anotherSpace',
+        'The vault’s files don’t open with this link of the space. They’re damaged, of another space, or from before or after a new link was made. Open the link that was saved with the keep link. {got}',
+        { got },
+      );
     case 'newer-version':
-      return `A file in the vault is damaged or from a newer version, and was refused. ${got}`;
+      return t(
+        'vault.fetched.newerVersion',
+        'A file in the vault is damaged or from a newer version, and was refused. {got}',
+        { got },
+      );
     case 'incomplete':
-      return `${got} The rest builds on changes that are missing, or no longer counts.`;
+      return t(
+        'vault.fetched.incomplete',
+        '{got} The rest builds on changes that are missing, or no longer counts.',
+        { got },
+      );
     default:
-      return `A file in the vault was changed or cut short, and was refused. ${got}`;
+      return t(
+        'vault.fetched.fileInVault',
+        'A file in the vault was changed or cut short, and was refused. {got}',
+        { got },
+      );
   }
 }

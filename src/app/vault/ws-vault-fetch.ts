@@ -13,14 +13,16 @@ export class WsVaultFetch extends LitElement {
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   @state() private said = '';
+  @state() private isBusy = false;
   @query('input') private input!: HTMLInputElement;
 
   async #fetch(): Promise<void> {
-    if (this.said === words.working) return;
-    this.said = words.working;
+    if (this.isBusy) return;
+    this.isBusy = true;
     const space = document.querySelector('ws-space');
     const vault = await this.session?.vault?.();
     this.said = vault === undefined ? '' : fetchedSentence(await vault.fetch(this.input.value));
+    this.isBusy = false;
     // The first words that come take the waiting screen away.
     if (!this.isConnected && space !== null) tell(space, 'remark-made', this.said);
   }
@@ -42,9 +44,9 @@ export class WsVaultFetch extends LitElement {
           spellcheck="false"
           required
         />
-        <button class="button" aria-disabled=${this.said === words.working}>${words.fetchNow}</button>
+        <button class="button" aria-disabled=${this.isBusy}>${words.fetchNow}</button>
       </form>
-      <p role="status">${this.said}</p>
+      <p role="status">${this.isBusy ? words.working : this.said}</p>
     </details>`;
   }
 }

@@ -16,9 +16,6 @@ const redrawEveryMs = 30_000;
 
 type Part = TemplateResult | typeof nothing;
 
-const strong = ([first, rest]: readonly [string, string], className = ''): TemplateResult =>
-  html`<p><b class=${className}>${first}</b> ${rest}</p>`;
-
 @customElement('ws-vault')
 export class WsVault extends LitElement {
   static override styles = [base, styles];
@@ -26,6 +23,7 @@ export class WsVault extends LitElement {
   @property({ attribute: false }) session: SpaceSession | undefined;
   @state() private vault: VaultSession | undefined;
   @state() private said = '';
+  @state() private isBusy = false;
   @state() private isStopping = false;
   #shown = new AbortController();
   /** The keep link whose vault was last asked. */
@@ -68,11 +66,12 @@ export class WsVault extends LitElement {
 
   /** Does one thing at a time, and says the sentence that `work` returns, if any. */
   #button(label: string, work: () => unknown, className = ''): TemplateResult {
-    const isBusy = this.said === words.working;
+    const { isBusy } = this;
     const press = async (): Promise<void> => {
-      if (this.said === words.working) return;
-      this.said = words.working;
+      if (this.isBusy) return;
+      this.isBusy = true;
       const said = await work();
+      this.isBusy = false;
       this.said = typeof said === 'string' ? said : '';
     };
     return html`<button type="button" class="button ${className}" aria-disabled=${isBusy} @click=${press}>
@@ -99,7 +98,7 @@ export class WsVault extends LitElement {
             ? this.#pending(session, vault, view)
             : this.#inUse(session, vault, view)
       }
-      <p class="said" role="status">${this.said}</p>
+      <p class="said" role="status">${this.isBusy ? words.working : this.said}</p>
       <p class="quiet">${words.limits}</p>
       <ws-vault-fetch .session=${session}></ws-vault-fetch>`;
   }
@@ -117,7 +116,7 @@ export class WsVault extends LitElement {
     const { fault = 'away' } = view;
     return html`${this.#command(view)}
       <p role="status">${fault === 'away' ? words.waiting : faultWords[fault]}</p>
-      ${strong(words.keepBoth)}
+      <p>${words.keepBoth}</p>
       <div class="actions">
         ${this.#saveBoth(session, vault, view)} ${this.#button(words.cancel, () => vault.stop(), 'quiet')}
       </div>`;
@@ -125,7 +124,7 @@ export class WsVault extends LitElement {
 
   #command({ link }: VaultView): TemplateResult {
     return html`<p>${words.run}</p>
-      <code>${words.command(link)}</code>
+      <code translate="no">${words.command(link)}</code>
       <div class="actions">
         ${this.#copy(words.copyCommand, words.command(link))} ${this.#copy(words.copyLink, link)}
       </div>`;
@@ -155,7 +154,7 @@ export class WsVault extends LitElement {
       reading?.isDamaged === true ? words.damaged : '',
       behind === undefined ? '' : words.behind(behind),
     ];
-    const advice = view.awaitsKey ? words.awaitsKey : view.hasNewLinks ? words.changed : undefined;
+    const advice = view.awaitsKey ? words.awaitsKey : view.hasNewLinks ? words.changed : words.keepBoth;
     const update = async (): Promise<string> => {
       const outcome = await vault.bringUpToDate();
       return outcome.ok
@@ -166,7 +165,7 @@ export class WsVault extends LitElement {
     };
     return html`<p class="state">${state.join(' ')}</p>
       <p class="waiting" role="status">${fault === undefined ? nothing : faultWords[fault]}</p>
-      ${keeper === 'out' ? strong(words.out, 'waiting') : html`<p>${keeper === 'this' ? words.fromHere : words.fromOther}</p>`}
+      <p>${keeper === 'out' ? words.out : keeper === 'this' ? words.fromHere : words.fromOther}</p>
       <div class="actions">
         ${keeper === 'this' ? this.#button(words.update, update) : nothing}
         ${this.#button(words.fetch, async () => fetchedSentence(await vault.fetch()))}
@@ -176,7 +175,7 @@ export class WsVault extends LitElement {
       ${
         keeper === 'out'
           ? nothing
-          : html`${advice === undefined ? strong(words.keepBoth) : strong(advice, 'waiting')}
+          : html`<p>${advice}</p>
               <div class="actions">
                 ${this.#saveBoth(session, vault, view)} ${this.#copy(words.copyLink, view.link)}
               </div>`

@@ -1,42 +1,53 @@
 /** The notices of browser-notices.ts. */
+import { t } from '../../ui/messages.ts';
+
 export const words = {
   'older-version': {
-    title: 'Close the older Peerloom tab of this space.',
-    about: 'It runs an earlier version and isn’t answering, so bookings may wait for it.',
-    yes: 'Dismiss',
+    title: t('browser.olderVersion.title', 'Close the older Peerloom tab of this space.'),
+    about: t(
+      'browser.olderVersion.about',
+      'It runs an earlier version and isn’t answering, so bookings may wait for it.',
+    ),
+    yes: t('browser.olderVersion.yes', 'Dismiss'),
   },
   'frozen-transaction': {
-    title: 'Close the background tab of this space.',
-    about: 'The browser paused it while it was saving, so this tab can’t save.',
-    yes: 'Dismiss',
+    title: t('browser.frozenTransaction.title', 'Close the background tab of this space.'),
+    about: t(
+      'browser.frozenTransaction.about',
+      'The browser paused it while it was saving, so this tab can’t save.',
+    ),
+    yes: t('browser.frozenTransaction.yes', 'Dismiss'),
   },
   elsewhere: {
-    title: 'This server now leads to another address.',
-    about: 'It has moved or wants you to sign in, and your copy stays here.',
-    no: 'Later',
-    yes: 'Open that address',
+    title: t('browser.elsewhere.title', 'This server now leads to another address.'),
+    about: t('browser.elsewhere.about', 'It has moved or wants you to sign in, and your copy stays here.'),
+    no: t('browser.elsewhere.no', 'Later'),
+    yes: t('browser.elsewhere.yes', 'Open that address'),
   },
   'sign-in': {
-    title: 'This server wants you to sign in.',
-    about: 'Your copy stays here meanwhile.',
-    no: 'Later',
-    yes: 'Sign in',
+    title: t('browser.signIn.title', 'This server wants you to sign in.'),
+    about: t('browser.signIn.about', 'Your copy stays here meanwhile.'),
+    no: t('browser.signIn.no', 'Later'),
+    yes: t('browser.signIn.yes', 'Sign in'),
   },
   full: {
-    title: 'The server is full, so you can’t meet the others yet.',
-    about: 'Peerloom keeps trying. If it lasts, ask the server’s host to raise its limit.',
-    yes: 'Dismiss',
+    title: t('browser.full.title', 'The server is full, so you can’t meet the others yet.'),
+    about: t(
+      'browser.full.about',
+      'Peerloom keeps trying. If it lasts, ask the server’s host to raise its limit.',
+    ),
+    yes: t('browser.full.yes', 'Dismiss'),
   },
   name: {
-    title: 'The others don’t know who you are yet.',
-    about: 'Your name appears beside what you write.',
-    no: 'Not now',
-    yes: 'Enter your name…',
+    title: t('browser.name.title', 'The others don’t know who you are yet.'),
+    about: t('browser.name.about', 'Your name appears beside what you write.'),
+    no: t('browser.name.no', 'Not now'),
+    yes: t('browser.name.yes', 'Enter your name…'),
   },
   safari: {
-    title: 'Safari deletes this copy after seven days without a visit.',
-    about: 'Add a device, or the app on your home screen, to keep it.',
-    no: 'Dismiss',
-    yes: 'Open Settings',
+    title: t('browser.safari.title', 'Safari deletes this copy after seven days without a visit.'),
+    about: t('browser.safari.about', 'Add a device, or the app on your home screen, to keep it.'),
+    no: t('browser.safari.no', 'Dismiss'),
+    yes: t('browser.safari.yes', 'Open Settings'),
   },
 };

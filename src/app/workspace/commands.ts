@@ -6,6 +6,7 @@
 import { documentKinds, kinds } from '../documents/by-kind.ts';
 import type { IconName } from '../../ui/all-icons.ts';
 import { isApple } from '../../ui/keys.ts';
+import { words } from './command-words.ts';
 
 export type CommandId = (typeof table)[number]['id'];
 
@@ -33,23 +34,23 @@ export const sections = ['go', 'new', 'document', 'space', 'app'] as const;
 export type Section = (typeof sections)[number];
 
 const table = [
-  { id: 'palette', label: 'Commands', section: 'go', icon: 'command', keys: '$mod+K' },
+  { id: 'palette', label: words.palette, section: 'go', icon: 'command', keys: '$mod+K' },
   {
     id: 'search',
-    label: 'Search all documents',
+    label: words.search,
     section: 'go',
     icon: 'search',
     keys: '$mod+Shift+F',
-    also: 'find',
+    also: words.searchKeywords,
   },
-  { id: 'files', label: 'Files', section: 'go', icon: 'disk', also: 'attachments attach upload copies' },
+  { id: 'files', label: words.files, section: 'go', icon: 'disk', also: words.filesKeywords },
   {
     id: 'home',
-    label: 'Spaces',
+    label: words.home,
     section: 'go',
     icon: 'home',
     former: 'H',
-    also: 'all home start',
+    also: words.homeKeywords,
   },
 
   ...documentKinds.map(kind => ({
@@ -64,158 +65,158 @@ const table = [
   })),
   {
     id: 'import',
-    label: 'Documents from files…',
+    label: words.import,
     section: 'new',
     icon: 'upload',
     menu: 'new',
-    short: 'Import…',
-    also: 'import open markdown csv zip notion obsidian',
+    short: words.importShort,
+    also: words.importKeywords,
   },
   {
     id: 'import-folder',
-    label: 'Documents from a folder…',
+    label: words.importFolder,
     section: 'new',
     icon: 'upload',
 
-    also: 'import open obsidian vault',
+    also: words.importFolderKeywords,
   },
 
   {
     id: 'find',
-    label: 'Find on this page',
+    label: words.find,
     section: 'document',
     icon: 'search',
     keys: '$mod+F',
-    also: 'replace search',
+    also: words.findKeywords,
   },
   {
     id: 'read',
-    label: 'Read or write',
+    label: words.read,
     section: 'document',
     icon: 'page',
     keys: '$mod+E',
-    also: 'reading view edit',
+    also: words.readKeywords,
   },
   {
     id: 'copy-markdown',
-    label: 'Copy as Markdown',
+    label: words.copyMarkdown,
     section: 'document',
     icon: 'copy',
-    also: 'source clipboard',
+    also: words.copyMarkdownKeywords,
   },
-  { id: 'rename', label: 'Rename', section: 'document', icon: 'rename', keys: 'F2', menu: 'document' },
+  { id: 'rename', label: words.rename, section: 'document', icon: 'rename', keys: 'F2', menu: 'document' },
   {
     id: 'print',
-    label: 'Print',
+    label: words.print,
     section: 'document',
     icon: 'print',
     keys: '$mod+P',
     menu: 'document',
-    also: 'paper pdf',
+    also: words.printKeywords,
   },
   {
     id: 'export',
-    label: 'Export…',
+    label: words.export,
     section: 'document',
     icon: 'download',
     former: 'E',
     menu: 'document',
-    also: 'save markdown html json zip download',
+    also: words.exportKeywords,
   },
   {
     id: 'duplicate',
-    label: 'Duplicate this document',
+    label: words.duplicate,
     section: 'document',
     icon: 'copy',
     menu: 'document',
-    short: 'Duplicate',
-    also: 'copy',
+    short: words.duplicateShort,
+    also: words.duplicateKeywords,
   },
   {
     id: 'move-up',
-    label: 'Move this document up',
+    label: words.moveUp,
     section: 'document',
     icon: 'page',
     menu: 'document',
-    short: 'Move up',
-    also: 'order list',
+    short: words.moveUpShort,
+    also: words.moveUpKeywords,
   },
   {
     id: 'move-down',
-    label: 'Move this document down',
+    label: words.moveDown,
     section: 'document',
     icon: 'page',
     menu: 'document',
-    short: 'Move down',
-    also: 'order list',
+    short: words.moveDownShort,
+    also: words.moveDownKeywords,
   },
   {
     id: 'delete',
-    label: 'Delete this document',
+    label: words.delete,
     section: 'document',
     icon: 'close',
     menu: 'document',
-    short: 'Delete',
-    also: 'remove',
+    short: words.deleteShort,
+    also: words.deleteKeywords,
   },
 
   {
     id: 'share',
-    label: 'Share this space',
+    label: words.share,
     section: 'space',
     icon: 'share',
     former: 'S',
-    also: 'invite link',
+    also: words.shareKeywords,
   },
   {
     id: 'people',
-    label: 'Show or hide people',
+    label: words.people,
     section: 'space',
     icon: 'people',
     former: 'P',
-    also: 'panel history comments',
+    also: words.peopleKeywords,
   },
   {
     id: 'network-view',
-    label: 'Show or hide the network view',
+    label: words.networkView,
     section: 'space',
     icon: 'network',
     former: 'V',
-    also: 'mesh map peers',
+    also: words.networkViewKeywords,
   },
   {
     id: 'network',
-    label: 'Network on or off',
+    label: words.network,
     section: 'space',
     icon: 'offline',
     former: 'O',
-    also: 'online offline switch cut',
+    also: words.networkKeywords,
   },
 
   {
     id: 'settings',
-    label: 'Settings',
+    label: words.settings,
     section: 'app',
     icon: 'settings',
     keys: '$mod+,',
-    also: 'profile name colour storage backup about',
+    also: words.settingsKeywords,
   },
-  { id: 'light', label: 'Appearance: Light', section: 'app', icon: 'settings', also: 'theme look' },
-  { id: 'dark', label: 'Appearance: Dark', section: 'app', icon: 'settings', also: 'theme look night' },
+  { id: 'light', label: words.light, section: 'app', icon: 'settings', also: words.lightKeywords },
+  { id: 'dark', label: words.dark, section: 'app', icon: 'settings', also: words.darkKeywords },
   {
     id: 'system',
-    label: 'Appearance: System',
+    label: words.system,
     section: 'app',
     icon: 'settings',
-    also: 'theme look light dark',
+    also: words.systemKeywords,
   },
   {
     id: 'shortcuts',
-    label: 'Keyboard shortcuts',
+    label: words.shortcuts,
     section: 'app',
     icon: 'keyboard',
     keys: '?',
-    also: 'help keys guide manual',
+    also: words.shortcutsKeywords,
   },
 ] as const satisfies readonly (Omit<Command, 'id'> & { readonly id: string })[];
 
@@ -230,60 +231,60 @@ export const localKeys: readonly {
   readonly keys: readonly { readonly keys: string; readonly does: string }[];
 }[] = [
   {
-    place: 'On a page',
+    place: words.onPage,
     keys: [
-      { keys: '/', does: 'Insert a block, at the beginning of a line' },
-      { keys: '[ [', does: 'Link to another document' },
-      { keys: '@', does: 'Mention someone' },
-      { keys: 'Alt+F10', does: 'Text styles, lists and links' },
-      { keys: '$mod+B', does: 'Bold' },
-      { keys: '$mod+I', does: 'Italic' },
-      { keys: isApple ? '$mod+Shift+X' : 'Alt+Shift+5', does: 'Strikethrough' },
-      { keys: '$mod+K', does: 'Link the selected words' },
-      { keys: '$mod+Shift+7', does: 'Numbered list' },
-      { keys: '$mod+Shift+8', does: 'Bulleted list' },
-      { keys: '$mod+Shift+9', does: 'Checklist' },
-      { keys: '$mod+Alt+1', does: 'Heading; 2 and 3 for smaller ones, 0 for text' },
-      { keys: '$mod+Enter', does: 'Tick or untick a box' },
-      { keys: 'Tab Shift+Tab', does: 'Indent a list item, and back' },
-      { keys: 'Escape Tab', does: 'Leave the text: first Esc, then Tab' },
-      { keys: '$mod+Z', does: 'Undo what you wrote' },
-      { keys: isApple ? '$mod+Shift+Z' : '$mod+Shift+Z $mod+Y', does: 'Redo' },
-      { keys: 'Shift+F2', does: 'Comment on the selection' },
-      { keys: '$mod+Click $mod+Enter', does: 'Open a link' },
+      { keys: '/', does: words.insertBlockAt },
+      { keys: '[ [', does: words.linkAnotherDocument },
+      { keys: '@', does: words.mentionSomeone },
+      { keys: 'Alt+F10', does: words.textStylesLists },
+      { keys: '$mod+B', does: words.bold },
+      { keys: '$mod+I', does: words.italic },
+      { keys: isApple ? '$mod+Shift+X' : 'Alt+Shift+5', does: words.strikethrough },
+      { keys: '$mod+K', does: words.linkSelectedWords },
+      { keys: '$mod+Shift+7', does: words.numberedList },
+      { keys: '$mod+Shift+8', does: words.bulletedList },
+      { keys: '$mod+Shift+9', does: words.checklist },
+      { keys: '$mod+Alt+1', does: words.headingForSmaller },
+      { keys: '$mod+Enter', does: words.tickOrUntick },
+      { keys: 'Tab Shift+Tab', does: words.indentListItem },
+      { keys: 'Escape Tab', does: words.leaveTextFirst },
+      { keys: '$mod+Z', does: words.undoWhatYou },
+      { keys: isApple ? '$mod+Shift+Z' : '$mod+Shift+Z $mod+Y', does: words.redo },
+      { keys: 'Shift+F2', does: words.commentOnSelection },
+      { keys: '$mod+Click $mod+Enter', does: words.openLink },
     ],
   },
   {
-    place: 'In a table',
+    place: words.inTable,
     keys: [
-      { keys: 'Tab Shift+Tab', does: 'Next cell, and back' },
-      { keys: 'Alt+F10', does: 'Add, move or delete a row or column' },
-      { keys: '$mod+Enter', does: 'Add a row below' },
-      { keys: 'Alt+ArrowUp Alt+ArrowDown', does: 'Move the row' },
-      { keys: 'Escape', does: 'Leave the table' },
+      { keys: 'Tab Shift+Tab', does: words.nextCellBack },
+      { keys: 'Alt+F10', does: words.addMoveOr },
+      { keys: '$mod+Enter', does: words.addRowBelow },
+      { keys: 'Alt+ArrowUp Alt+ArrowDown', does: words.moveRow },
+      { keys: 'Escape', does: words.leaveTable },
     ],
   },
   {
-    place: 'On a board, a poll or a booking sheet',
+    place: words.onBoardPoll,
     keys: [
-      { keys: '$mod+Z', does: 'Undo what you did' },
-      { keys: isApple ? '$mod+Shift+Z' : '$mod+Shift+Z $mod+Y', does: 'Redo' },
+      { keys: '$mod+Z', does: words.undoWhatYouDid },
+      { keys: isApple ? '$mod+Shift+Z' : '$mod+Shift+Z $mod+Y', does: words.redo },
     ],
   },
   {
-    place: 'On a board',
+    place: words.onBoard,
     keys: [
-      { keys: 'Space', does: 'Pick up a card, or drop it' },
-      { keys: 'ArrowUp ArrowDown ArrowLeft ArrowRight', does: 'Move the card you picked up' },
-      { keys: 'Enter', does: 'Open a card' },
-      { keys: 'Escape', does: 'Put it back where it was' },
+      { keys: 'Space', does: words.pickUpCard },
+      { keys: 'ArrowUp ArrowDown ArrowLeft ArrowRight', does: words.moveCardYou },
+      { keys: 'Enter', does: words.openCard },
+      { keys: 'Escape', does: words.putBackWhere },
     ],
   },
   {
-    place: 'In the list of documents',
+    place: words.inListDocuments,
     keys: [
-      { keys: 'Alt+ArrowUp Alt+ArrowDown', does: 'Move a document' },
-      { keys: 'Delete', does: 'Delete it (you can restore it)' },
+      { keys: 'Alt+ArrowUp Alt+ArrowDown', does: words.moveDocument },
+      { keys: 'Delete', does: words.deleteYouCan },
     ],
   },
 ];
@@ -293,10 +294,16 @@ export const localKeys: readonly {
  * contains them somewhere; undefined: neither.
  */
 export function rankOf(query: string, label: string, also = ''): number | undefined {
-  const typed = query.toLowerCase().split(/\s+/).filter(Boolean);
-  const said = label.toLowerCase();
-  const words = `${said} ${also.toLowerCase()}`.split(/[^\p{L}\p{N}]+/u);
+  const typed = folded(query).split(/\s+/).filter(Boolean);
+  const said = folded(label);
+  const words = `${said} ${folded(also)}`.split(/[^\p{L}\p{N}]+/u);
   if (typed.every(word => said.split(/[^\p{L}\p{N}]+/u).some(one => one.startsWith(word)))) return 0;
   if (typed.every(word => words.some(one => one.startsWith(word)))) return 1;
   return typed.every(word => said.includes(word)) ? 2 : undefined;
 }
+
+const folded = (text: string): string =>
+  text
+    .normalize('NFD')
+    .replace(/[\u0300-\u036f]/g, '')
+    .toLowerCase();

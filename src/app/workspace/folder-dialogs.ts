@@ -3,7 +3,6 @@ import { html } from 'lit';
 import { type DocumentId, newDocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import { ask, askFor } from '../../ui/ask.ts';
-import { countOf } from '../../ui/quantities.ts';
 import { titleLengthMax } from '../../base/values.ts';
 import {
   addFolder,
@@ -18,27 +17,7 @@ import { documentKinds, kinds } from '../documents/by-kind.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { documentHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-
-const words = {
-  create: { title: 'New folder', text: 'Everyone in this space sees it.', no: 'Cancel', yes: 'Create' },
-  move: (title: string) => ({ title: 'Move to folder', text: title, no: 'Cancel', yes: 'Move' }),
-  name: 'Name of the folder',
-  here: (folder: string) => ({
-    title: 'New here',
-    text: `In the folder “${folder}”.`,
-    no: 'Cancel',
-    yes: 'Create',
-  }),
-  kind: 'Kind',
-  folder: 'Folder',
-  top: 'No folder',
-  empty: (count: number) => ({
-    title: 'Empty the trash?',
-    text: `${countOf(count, 'document')} will leave the list for everyone. Nothing is erased: the history on every member’s device, and backups, still have all of it, and admins can restore it.`,
-    no: 'Cancel',
-    yes: 'Empty the trash',
-  }),
-} as const;
+import { words } from './folder-words.ts';
 
 async function askNewFolder(catalogue: ValuesSession, parent?: OpId): Promise<void> {
   const form = await askFor(

@@ -36,7 +36,7 @@ export type RailRow =
 
 /** Deeper folders are not indented further. */
 export const indentOf = ({ depth }: RailRow): string =>
-  `padding-left: ${String(8 + 14 * Math.min(depth, 5))}px`;
+  `padding-inline-start: ${String(8 + 14 * Math.min(depth, 5))}px`;
 
 export class FoldersController {
   /** The folder that is being dragged. */

@@ -43,7 +43,7 @@ export const styles = css`
     border-radius: var(--radius-2);
     background: var(--paper);
     color: var(--ink);
-    text-align: left;
+    text-align: start;
     text-decoration: none;
   }
   .new {

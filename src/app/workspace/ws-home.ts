@@ -14,6 +14,7 @@ import { styles } from './ws-home.styles.ts';
 import { kindOf } from '../../workspace/model/catalogue.ts';
 import { addressOfInvitation } from '../sharing/pasted-invitation.ts';
 import { formStyles } from '../../ui/form.styles.ts';
+import { shelfTitle } from '../session/shelf-title.ts';
 
 /** How many documents, from all spaces, are shown as recent. */
 const recentMax = 6;
@@ -50,7 +51,7 @@ export class WsHome extends LitElement {
   #space({ spaceId, href, name, documents, openedMs, isOpen }: ListedSpace): TemplateResult {
     return html`<li>
       <a href=${href} data-space=${spaceId}>
-        <span class="name">${name || words.untitled}</span>
+        <span class="name">${shelfTitle(name)}</span>
         ${!isOpen && hasNews(spaceId) ? html`<span class="news">${words.home.news}</span>` : nothing}
         <span class="line">
           ${documents === 0 ? nothing : `${words.home.documents(documents)}, `}${
@@ -101,7 +102,7 @@ export class WsHome extends LitElement {
 
   #recent(): TemplateResult | typeof nothing {
     const recent = this.spaces
-      .flatMap(space => space.recent.map(one => ({ ...one, space: space.name })))
+      .flatMap(space => space.recent.map(one => ({ ...one, space: shelfTitle(space.name, '') })))
       .sort((a, b) => b.openedMs - a.openedMs)
       .slice(0, recentMax);
     if (recent.length === 0) return nothing;
@@ -113,7 +114,7 @@ export class WsHome extends LitElement {
           ({ href, kind, title, space, openedMs }) =>
             html`<li>
               <a href=${href}
-                >${icons[iconOf(kindOf(kind))]}<span class="row-name">${title}</span
+                >${icons[iconOf(kindOf(kind))]}<span class="row-name">${shelfTitle(title)}</span
                 ><span class="line">${several ? `${space}, ` : ''}${dayOf(openedMs)}</span></a
               >
             </li>`,

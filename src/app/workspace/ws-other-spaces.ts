@@ -9,6 +9,7 @@ import type { ListedSpace, SpaceShelf } from '../session/shelf-session.ts';
 import { hasNews, watchNews } from '../session/space-news.ts';
 import { words } from './words.ts';
 import { styles as railStyles } from './ws-rail.styles.ts';
+import { isUntitled, shelfTitle } from '../session/shelf-title.ts';
 
 const styles = css`
   :host {
@@ -27,7 +28,7 @@ const styles = css`
 
 /** A first visit to the app leaves an empty space behind. */
 const isUsed = ({ spaceId, name, documents }: ListedSpace): boolean =>
-  documents > 1 || (name !== '' && name !== words.untitled) || hasNews(spaceId);
+  documents > 1 || !isUntitled(name) || hasNews(spaceId);
 
 @customElement('ws-other-spaces')
 export class WsOtherSpaces extends LitElement {
@@ -68,7 +69,7 @@ function itemOf({ spaceId, href, name }: ListedSpace): TemplateResult {
   const isNew = hasNews(spaceId);
   return html`<li>
     <a class="item" href=${href} aria-description=${isNew ? words.home.news : nothing}
-      >${icons.people}<span class="title">${name || words.untitled}</span>${isNew ? badge(0) : nothing}</a
+      >${icons.people}<span class="title">${shelfTitle(name)}</span>${isNew ? badge(0) : nothing}</a
     >
   </li>`;
 }

@@ -16,6 +16,7 @@ import { styles } from './ws-palette.styles.ts';
 import { showModal } from '../../ui/back.ts';
 
 interface Item {
+  readonly isDocument?: boolean;
   readonly section: string;
   readonly label: string;
   readonly also?: string | undefined;
@@ -60,6 +61,7 @@ export class WsPalette extends LitElement {
     const all: Item[] = [
       ...this.listed.map(document => ({
         section: words.palette.documents,
+        isDocument: true,
         label: document.shown,
         icon: icons[iconOf(document.kind)],
         run: () => tell(this, 'document-chosen', document),
@@ -75,17 +77,14 @@ export class WsPalette extends LitElement {
       ...(this.actions['new-page'] === undefined ? [] : templates).map(template => ({
         section: words.sections.new,
         label: template.label,
-        also: `new template ${template.about}`,
+        also: `${words.palette.templateKeywords} ${template.about}`,
         icon: icons[iconOf(template.kind)],
         run: () => tell(this, 'template-chosen', template),
       })),
     ];
     if (typed === '') {
-      const few = all.filter(({ section }) => section !== words.palette.documents);
-      return [
-        ...all.filter(({ section }) => section === words.palette.documents).slice(0, documentsMax),
-        ...grouped(few),
-      ];
+      const few = all.filter(({ isDocument }) => isDocument !== true);
+      return [...all.filter(({ isDocument }) => isDocument === true).slice(0, documentsMax), ...grouped(few)];
     }
     const found = all
       .map((item, place) => ({ item, place, rank: rankOf(typed, item.label, item.also) }))
@@ -176,12 +175,12 @@ export class WsPalette extends LitElement {
 
 /** Leaves out the documents beyond `foundMax`, and says how many there are. */
 function firstOf(found: readonly Item[]): readonly Item[] {
-  const documents = found.filter(({ section }) => section === words.palette.documents);
+  const documents = found.filter(({ isDocument }) => isDocument === true);
   if (documents.length <= foundMax) return found;
   const section = words.palette.firstOf(foundMax, documents.length);
   const first = new Set(documents.slice(0, foundMax));
   return found
-    .filter(item => item.section !== words.palette.documents || first.has(item))
+    .filter(item => item.isDocument !== true || first.has(item))
     .map(item => (first.has(item) ? { ...item, section } : item));
 }
 

@@ -12,7 +12,7 @@ export const styles = css`
   .commands {
     position: absolute;
     top: 5px;
-    right: 6px;
+    inset-inline-end: 6px;
     min-height: 22px;
     padding: 0 6px;
     border: 1px solid var(--line);
@@ -77,7 +77,7 @@ export const styles = css`
     place-items: center;
     width: 24px;
     height: 24px;
-    margin-right: -4px;
+    margin-inline-end: -4px;
     border-radius: 4px;
   }
   .clear:hover {
@@ -96,11 +96,11 @@ export const styles = css`
     }
     .clear {
       min-width: 44px;
-      margin-right: -8px;
+      margin-inline-end: -8px;
     }
     .commands {
       top: 0;
-      right: 0;
+      inset-inline-end: 0;
       display: grid;
       place-items: center;
       min-width: 44px;

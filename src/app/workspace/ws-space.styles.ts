@@ -24,7 +24,7 @@ export const styles = css`
   ws-rail {
     grid-area: 3 / 1;
     width: 232px;
-    border-right: 1px solid var(--line);
+    border-inline-end: 1px solid var(--line);
     background: var(--shade);
   }
   .unknown {
@@ -63,7 +63,7 @@ export const styles = css`
   ws-panel {
     grid-area: 3 / 3;
     width: 300px;
-    border-left: 1px solid var(--line);
+    border-inline-start: 1px solid var(--line);
     background: var(--paper);
   }
   ws-network,

@@ -29,7 +29,7 @@ export const styles = css`
   }
   .brand {
     width: 215px;
-    border-right: 1px solid var(--line);
+    border-inline-end: 1px solid var(--line);
     height: 51px;
   }
   .menu {
@@ -57,7 +57,7 @@ export const styles = css`
   /* Never cut off with a long name. */
   .titled .space + h1::before {
     content: '/';
-    padding-right: 8px;
+    padding-inline-end: 8px;
     color: var(--ink-3);
     font-weight: 400;
   }
@@ -95,7 +95,7 @@ export const styles = css`
   }
   .avatars > * + *,
   .people ws-avatar ~ * {
-    margin-left: -1px;
+    margin-inline-start: -1px;
   }
   :is(.avatars > button, .people > *):not(.sr-only) {
     border-radius: 50%;
@@ -161,7 +161,7 @@ export const styles = css`
       place-items: center;
       width: 44px;
       height: 44px;
-      margin-left: -12px;
+      margin-inline-start: -12px;
       border-radius: var(--radius);
     }
     /* Set by ws-news.ts. */
@@ -201,7 +201,7 @@ export const styles = css`
     }
     /* On its side, whether people stand on the other or not. */
     ws-pill {
-      margin-right: auto;
+      margin-inline-end: auto;
     }
     .avatars .people {
       align-items: center;

@@ -22,7 +22,7 @@ export const styles = css`
     background: var(--paper);
   }
   p {
-    margin-right: 12px;
+    margin-inline-end: 12px;
   }
   @media (max-width: 699px) {
     :host {

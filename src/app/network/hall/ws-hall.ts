@@ -16,6 +16,7 @@ import { countdown } from './room.ts';
 import { styles } from './ws-hall.styles.ts';
 import './ws-wall.ts';
 import type { WsWall } from './ws-wall.ts';
+import { words } from './words.ts';
 
 const lookEveryMs = 250;
 
@@ -90,9 +91,11 @@ export class WsHall extends LitElement {
     if (hall === undefined || session === undefined) return nothing;
     const { asks, seat, lectures } = hall;
     if (lectures)
-      return html`<section class="strip" aria-label="A lecture">
-          <p>You hold a lecture here.</p>
-          <button type="button" class="button" @click=${() => void this.wall?.show()}>Show the wall</button>
+      return html`<section class="strip" aria-label=${words.aLecture}>
+          <p>${words.youHoldLecture}</p>
+          <button type="button" class="button" @click=${() => void this.wall?.show()}>
+            ${words.showWall}
+          </button>
         </section>
         <ws-wall .session=${session} .hall=${hall} @lecture-ended=${() => this.requestUpdate()}></ws-wall>`;
     if (seat !== undefined) return this.#seat(hall, seat);
@@ -103,36 +106,28 @@ export class WsHall extends LitElement {
     const name = this.#nameOf(lecturer);
     return html`<form
       class="card"
-      aria-label="A lecture"
+      aria-label=${words.aLecture}
       @submit=${(event: SubmitEvent) => this.#sit(event, lecturer)}
     >
-      <p role="status">
-        <b>${name}</b> holds a lecture here. May ${name} part the room now and then? For some minutes this
-        device then hears only those who sit behind the cut, too. Nothing is lost, and you can take it back at
-        any time.
-      </p>
+      <p role="status">${words.consent(name)}</p>
       <label
-        >I sit in row
+        >${words.iSitIn}
         <input name="row" type="number" inputmode="numeric" required min="1" max=${rowsMax} value="1"
       /></label>
       <div class="choices">
         <button type="button" class="button" @click=${() => this.#refuse(lecturer)}>
-          No, just take part
+          ${words.noJustTake}
         </button>
-        <button class="button primary">Yes, in this lecture</button>
+        <button class="button primary">${words.yesInLecture}</button>
       </div>
     </form>`;
   }
 
   #seat(hall: Hall, { lecturer, row, apart }: NonNullable<Hall['seat']>): TemplateResult {
     const name = this.#nameOf(lecturer);
-    return html`<section class="strip ${apart === undefined ? '' : 'apart'}" aria-label="A lecture">
+    return html`<section class="strip ${apart === undefined ? '' : 'apart'}" aria-label=${words.aLecture}>
       <p role="status">
-        ${
-          apart === undefined
-            ? html`${name} may part the room. You sit in row ${row}.`
-            : html`You hear only those from row ${apart.parting.fromRow} on.`
-        }
+        ${apart === undefined ? words.mayPartRoom(name, row) : words.youHearOnly(apart.parting.fromRow)}
       </p>
       ${apart === undefined ? nothing : html`<b class="left" role="timer">${countdown(apart.untilMs - performance.now())}</b>`}
       <button
@@ -143,7 +138,7 @@ export class WsHall extends LitElement {
           this.requestUpdate();
         }}
       >
-        Take it back
+        ${words.takeBack}
       </button>
     </section>`;
   }

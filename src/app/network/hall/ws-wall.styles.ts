@@ -39,7 +39,7 @@ export const styles = css`
     place-items: center;
     width: 44px;
     height: 44px;
-    margin-left: auto;
+    margin-inline-start: auto;
     color: var(--ink-3);
   }
   .room {
@@ -60,7 +60,7 @@ export const styles = css`
     width: 2ch;
     color: var(--ink-3);
     font: 400 1.4em/1 var(--mono);
-    text-align: right;
+    text-align: end;
   }
   ul {
     display: flex;

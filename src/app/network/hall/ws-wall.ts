@@ -12,19 +12,19 @@ import '../../../ui/ws-qr.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { icons } from '../../../ui/all-icons.ts';
 import { base } from '../../../ui/base.styles.ts';
-import { countOf } from '../../../ui/quantities.ts';
 import { tell } from '../../../ui/tell.ts';
 import type { Hall } from './hall.ts';
 import { countdown, placesIn, rowsOf, writtenSince, type Attendee } from './room.ts';
 import { styles } from './ws-wall.styles.ts';
 import { showModal } from '../../../ui/back.ts';
+import { words } from './words.ts';
 
 const lookEveryMs = 500;
 const lengths = [
-  [30, '30 seconds'],
-  [60, 'a minute'],
-  [120, '2 minutes'],
-  [300, '5 minutes'],
+  [30, words.halfMinute],
+  [60, words.oneMinute],
+  [120, words.twoMinutes],
+  [300, words.fiveMinutes],
 ] as const;
 
 @customElement('ws-wall')
@@ -94,19 +94,19 @@ export class WsWall extends LitElement {
     const seated = places.filter(({ row }) => row !== undefined).length;
     const fromRow = hall.parted?.parting.fromRow;
     const cutAt = rows.findIndex(([row = 0]) => fromRow !== undefined && row >= fromRow);
-    return html`<dialog aria-label="The room">
+    return html`<dialog aria-label=${words.theRoom}>
       <div class="head">
-        <h1>${countOf(places.length + 1, 'device')} in this room</h1>
-        <p>${seated} of them ${seated === 1 ? 'lets' : 'let'} you part it</p>
+        <h1>${words.deviceInRoom(places.length + 1)}</h1>
+        <p>${words.themLetsYou(seated)}</p>
         <button type="button" class="close" @click=${() => this.dialog.close()}>
-          ${icons.close}<span class="sr-only">Close the wall</span>
+          ${icons.close}<span class="sr-only">${words.closeWall}</span>
         </button>
       </div>
       <div class="room">
         ${rows.map(
           ([row, own], at) =>
             html`${at === cutAt ? this.#cut() : nothing}
-              <section aria-label=${row === undefined ? 'Without a row' : `Row ${String(row)}`}>
+              <section aria-label=${row === undefined ? words.withoutRow : words.row(row)}>
                 <h2>${row ?? '–'}</h2>
                 <ul>
                   ${own.map(({ profile, state }) => {
@@ -119,20 +119,22 @@ export class WsWall extends LitElement {
                 </ul>
               </section>`,
         )}
-        ${rows.length === 0 ? html`<p class="empty">Scan the code to sit down.</p>` : nothing}
+        ${rows.length === 0 ? html`<p class="empty">${words.scanCodeSit}</p>` : nothing}
       </div>
       <div class="foot">
-        <ws-qr .text=${this.session.shareLink()} label="The way into this room, as a QR code"></ws-qr>
+        <ws-qr .text=${this.session.shareLink()} label=${words.wayIntoRoom}></ws-qr>
         ${hall.parted === undefined ? this.#levers(rows.map(([row]) => row)) : nothing}
         <p role="status">${this.#told()}</p>
-        <button type="button" class="button" @click=${() => this.#end()}>End the lecture</button>
+        <button type="button" class="button" @click=${() => this.#end()}>${words.endLecture}</button>
       </div>
     </dialog>`;
   }
 
   #cut(): TemplateResult {
     const left = (this.hall.parted?.untilMs ?? 0) - performance.now();
-    return html`<p class="cut"><span>Nothing passes here</span> <b role="timer">${countdown(left)}</b></p>`;
+    return html`<p class="cut">
+      <span>${words.nothingPassesHere}</span> <b role="timer">${countdown(left)}</b>
+    </p>`;
   }
 
   #levers(rows: readonly (number | undefined)[]): TemplateResult | typeof nothing {
@@ -140,18 +142,18 @@ export class WsWall extends LitElement {
     if (cuts.length === 0) return nothing;
     return html`<form @submit=${(event: SubmitEvent) => this.#part(event)}>
       <label
-        >Part before row
+        >${words.partBeforeRow}
         <select name="row">
           ${cuts.map(row => html`<option>${row}</option>`)}
         </select></label
       >
       <label>
-        for
-        <select name="for" aria-label="For how long">
-          ${lengths.map(([seconds, words]) => html`<option value=${seconds}>${words}</option>`)}
+        ${words.for}
+        <select name="for" aria-label=${words.forHowLong}>
+          ${lengths.map(([seconds, length]) => html`<option value=${seconds}>${length}</option>`)}
         </select>
       </label>
-      <button class="button primary">Part the room</button>
+      <button class="button primary">${words.partRoom}</button>
     </form>`;
   }
 
@@ -160,10 +162,12 @@ export class WsWall extends LitElement {
     const { last, hall, places } = this;
     if (last === undefined) return '';
     const written = writtenSince(last.clock, this.session.network.read().clock, id => last.apart.has(id));
-    const here = `${countOf(written.here, 'change')} before the cut`;
-    if (hall.parted !== undefined) return `${here}. What is written behind it nobody here can know.`;
+
+    if (hall.parted !== undefined) return words.whileParted(written.here);
     const back = places.filter(({ replicaId }) => last.apart.has(replicaId)).length;
-    return `${here}, ${String(written.apart)} behind it: ${back === last.apart.size ? 'all are together again.' : `${String(back)} of ${String(last.apart.size)} are back.`}`;
+    return back === last.apart.size
+      ? words.allBack(written.here, written.apart)
+      : words.someBack(written.here, written.apart, back, last.apart.size);
   }
 }
 

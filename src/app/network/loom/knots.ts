@@ -3,6 +3,8 @@ import type { ReplicaId } from '../../../base/ids.ts';
 import type { Traced } from '../../../base/trace.ts';
 import type { DeviceIndex } from '../../../experiment/experiment.ts';
 import type { Knot, KnotKind } from '../../../experiment/recording.ts';
+import { words as sentences } from './words.ts';
+import { nameOf } from '../../../ui/names.ts';
 
 /** A stretch of typing is one event, and not one for each letter. */
 const stretchMs = 400;
@@ -15,24 +17,28 @@ export function knotsIn(
   const knots: Knot[] = [];
   const lastMs = new Map<string, number>();
   const doubted = new Set<DeviceIndex>();
-  const note = (atMs: number, kind: KnotKind, words: string, about?: DeviceIndex): void => {
+  const note = (atMs: number, kind: KnotKind, words: string, sentence: string, about?: DeviceIndex): void => {
     const isSame = atMs - (lastMs.get(words) ?? -Infinity) < stretchMs;
     lastMs.set(words, atMs);
-    if (!isSame) knots.push({ device: 0, atMs, kind, words, ...(about === undefined ? {} : { about }) });
+    if (!isSame)
+      knots.push({ device: 0, atMs, kind, words, sentence, ...(about === undefined ? {} : { about }) });
   };
   for (const { atMs, event } of traced) {
-    if (event.type === 'batch-closed') note(atMs, 'writes', 'write');
+    if (event.type === 'batch-closed') note(atMs, 'writes', 'write', sentences.writes);
     if (event.type !== 'batch-delivered' && event.type !== 'member') continue;
     const about = places.get(event.replicaId);
     if (about === undefined || about === 0) continue;
     const name = names[about] ?? '';
-    if (event.type === 'batch-delivered') note(atMs, 'merges', `take in what ${name} wrote`, about);
+    const shown = nameOf(name);
+    if (event.type === 'batch-delivered')
+      note(atMs, 'merges', `take in what ${name} wrote`, sentences.merges(shown), about);
     else if (event.state === 'suspect' || event.state === 'dead') {
       doubted.add(about);
-      const isDead = event.state === 'dead';
-      note(atMs, 'suspects', isDead ? `take ${name} for gone` : `suspect that ${name} is gone`, about);
+      if (event.state === 'dead')
+        note(atMs, 'suspects', `take ${name} for gone`, sentences.givesUp(shown), about);
+      else note(atMs, 'suspects', `suspect that ${name} is gone`, sentences.suspects(shown), about);
     } else if (event.state === 'alive' && doubted.delete(about))
-      note(atMs, 'trusts', `know that ${name} is there`, about);
+      note(atMs, 'trusts', `know that ${name} is there`, sentences.trusts(shown), about);
   }
   return knots;
 }

@@ -17,6 +17,8 @@ import { leaderOf } from '../panes/leads.ts';
 import { knotsIn } from './knots.ts';
 import { lineTo, stateAt, type LineChange } from './lines.ts';
 import { tapedMs } from '../../session/tape.ts';
+import { words as sentences } from './words.ts';
+import { englishName } from '../../../base/stored-names.ts';
 
 /** As in the Lab. */
 const underWayMaxMs = 3000;
@@ -35,6 +37,8 @@ interface Line {
 }
 
 export class LiveRecorder {
+  /** The devices of the last recording, for exports, which do not depend on the language. */
+  storedNames: readonly string[] = [];
   readonly #source: Source;
   /** Each message is read once, and not twice a second. */
   readonly #said = new WeakMap<Uint8Array, Said>();
@@ -50,7 +54,8 @@ export class LiveRecorder {
     this.#noteLeader(nowMs);
     const beginsMs = Math.max(0, nowMs - tapedMs);
     const { network, status, people } = this.#taken(beginsMs);
-    const names = unlike(people.map(({ self, profile }) => (self ? 'You' : nameOf(profile.name))));
+    const names = unlike(people.map(({ self, profile }) => (self ? sentences.you : nameOf(profile.name))));
+    this.storedNames = unlike(people.map(({ self, profile }) => (self ? 'You' : englishName(profile.name))));
     const lines = new Map<ReplicaId, Line>();
     for (const [device, { self, replicaId }] of people.entries()) {
       if (self) continue;
@@ -62,7 +67,11 @@ export class LiveRecorder {
     }
     const places = new Map(people.map(({ replicaId }, device) => [replicaId, device]));
     const { messages, elections } = this.#messages(network, lines, nowMs);
-    const knots = [...elections, ...this.#leaders(places), ...knotsIn(network.traced, places, names)];
+    const knots = [
+      ...elections,
+      ...this.#leaders(places, names),
+      ...knotsIn(network.traced, places, this.storedNames),
+    ];
     const all = [...lines.values()];
     return {
       experiment: {
@@ -130,6 +139,7 @@ export class LiveRecorder {
           device: isOwn ? 0 : device,
           atMs: isOwn ? atMs : atMs - oneWayMs,
           kind: 'asks-for-votes',
+          sentence: isOwn ? sentences.youAsk(candidateTerm) : sentences.asks(line.name, candidateTerm),
           words: `${isOwn ? 'ask' : 'asks'} for votes in term ${String(candidateTerm)}`,
         });
     }
@@ -157,12 +167,13 @@ export class LiveRecorder {
       isSelf ? 0 : ((replicaId && places.get(replicaId)) ?? []),
     );
   }
-  #leaders(places: ReadonlyMap<ReplicaId, DeviceIndex>): readonly Knot[] {
+  #leaders(places: ReadonlyMap<ReplicaId, DeviceIndex>, names: readonly string[]): readonly Knot[] {
     return this.#led.flatMap(({ by, term, atMs }): Knot[] => {
       const device = places.get(by);
       if (device === undefined) return [];
       const words = `${device === 0 ? 'lead' : 'leads'} in term ${String(term)}`;
-      return [{ device, atMs, kind: 'leads', words }];
+      const sentence = device === 0 ? sentences.youLead(term) : sentences.leads(names[device] ?? '', term);
+      return [{ device, atMs, kind: 'leads', words, sentence }];
     });
   }
 }
@@ -181,7 +192,7 @@ function cutsOf({ device, name, changes }: Line, nowMs: number): readonly Fault[
     state === 'cut'
       ? [
           {
-            words: `Link to ${name} cut`,
+            words: sentences.cut(name),
             devices: [0, device],
             fromMs: atMs,
             untilMs: changes[at + 1]?.atMs ?? nowMs,

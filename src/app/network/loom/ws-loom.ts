@@ -18,6 +18,7 @@ import { keysFirst } from '../../../ui/keys-first.ts';
 import { experimentOf, momentOf } from './experiment-of.ts';
 import { LiveRecorder } from './live-recording.ts';
 import { styles } from './ws-loom.styles.ts';
+import { words } from './words.ts';
 
 /** To read and draw a full minute takes 30 ms on a busy machine (8,000 messages, 7 peers). */
 const everyMs = 1000;
@@ -70,18 +71,18 @@ export class WsLoom extends LitElement {
   }
 
   /** As others call this tab. */
-  #named({ experiment }: Recording): readonly string[] {
+  #named(): readonly string[] {
     const own = this.session?.profile().name ?? '';
-    return experiment.devices.map((name, device) => (device === 0 ? own : name));
+    return (this.#recorder?.storedNames ?? []).map((name, device) => (device === 0 ? own : name));
   }
   #openInLab(recording: Recording): void {
-    const experiment = experimentOf(recording, this.#named(recording));
+    const experiment = experimentOf(recording, this.#named());
     const atMs = momentOf(recording, this.heldMs ?? recording.beginsMs);
     const fragment = linkTo({ experiment, atMs, hash: notPlayed });
     open(`lab.html#${fragment}`, '_blank', 'noopener');
   }
   #save(recording: Recording): void {
-    const experiment = { ...recording.experiment, devices: this.#named(recording) };
+    const experiment = { ...recording.experiment, devices: this.#named() };
     const log = shivizLog({ ...recording, experiment });
     saveFile('last-minute.shiviz.log', new Blob([log], { type: 'text/plain' }));
   }
@@ -114,17 +115,17 @@ export class WsLoom extends LitElement {
       </div>
       <p>
         <button type="button" ?hidden=${this.heldMs === undefined} @click=${() => this.#goOn()}>
-          Back to now
+          ${words.backNow}
         </button>
         <button
           type="button"
           aria-pressed=${this.isTable ? 'true' : 'false'}
           @click=${() => (this.isTable = !this.isTable)}
         >
-          As a table
+          ${words.asTable}
         </button>
-        <button type="button" @click=${() => this.#openInLab(recording)}>Open in the Lab</button>
-        <button type="button" @click=${() => this.#save(recording)}>Save for ShiViz</button>
+        <button type="button" @click=${() => this.#openInLab(recording)}>${words.openInLab}</button>
+        <button type="button" @click=${() => this.#save(recording)}>${words.saveForShiviz}</button>
       </p>`;
   }
 }

@@ -5,18 +5,19 @@ import { pendingLine, whoConfirmsButton } from '../../people/who-confirms.ts';
 import { groupSentence, roleWords } from '../network-words.ts';
 import { leaderOf } from './leads.ts';
 import { peersOf, profileOf, type Pane, type Watched } from './pane.ts';
+import { words } from '../view-words.ts';
 
 function draw({ session, view }: Watched): TemplateResult {
-  if (session.isReader) return html`<p class="empty">A reader takes no part in it.</p>`;
+  if (session.isReader) return html`<p class="empty">${words.readerTakesNo}</p>`;
   const setting = html`<div class="confirmers">${pendingLine(session)}${whoConfirmsButton(session)}</div>`;
   const group = session.group.view();
   if (group === undefined || group.state === 'none')
-    return html`<p class="empty">No device confirms bookings yet.</p>
+    return html`<p class="empty">${words.noDeviceConfirms}</p>
       ${setting}`;
   const leader = leaderOf(group.standings, view.status.peers);
   const self = view.people.find(person => person.self)?.replicaId;
   const rows = [
-    { who: 'You', id: self, isGone: false },
+    { who: words.you, id: self, isGone: false },
     ...peersOf(view).map(({ replicaId, state }) => {
       return { who: nameOf(profileOf(view, replicaId).name), id: replicaId, isGone: state === 'gone' };
     }),
@@ -24,18 +25,18 @@ function draw({ session, view }: Watched): TemplateResult {
     const standing = id === undefined ? undefined : group.standings.get(id);
     if (standing === undefined) return [];
     const isDeposed = standing.role === 'leader' && id !== leader;
-    return [{ who, standing, role: isGone ? 'Away' : isDeposed ? 'Led before' : roleWords(standing) }];
+    return [{ who, standing, role: isGone ? words.away : isDeposed ? words.ledBefore : roleWords(standing) }];
   });
   return html`<table class="clocks agreement">
       <caption class="sr-only">
-        Role, term and commit index in Raft
+        ${words.roleTermCommit}
       </caption>
       <thead>
         <tr>
-          <th scope="col"><span class="sr-only">Tab</span></th>
-          <th scope="col">Role</th>
-          <th scope="col" class="figure">Term</th>
-          <th scope="col" class="figure">Commit</th>
+          <th scope="col"><span class="sr-only">${words.tab}</span></th>
+          <th scope="col">${words.role}</th>
+          <th scope="col" class="figure">${words.term}</th>
+          <th scope="col" class="figure">${words.commit}</th>
         </tr>
       </thead>
       <tbody>
@@ -59,14 +60,14 @@ const styles = css`
   }
   .agreement td:not(.figure) {
     padding: 0 10px 0 0;
-    text-align: left;
+    text-align: start;
   }
 `;
 
 export const agreement: Pane = {
   column: 2,
   place: 0,
-  title: 'Agreement',
+  title: words.agreement,
   note: ({ session }) => groupSentence(session.group.view()),
   draw,
   styles,

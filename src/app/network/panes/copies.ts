@@ -10,10 +10,11 @@ import { logsOf } from '../logs.ts';
 import { copyWords } from '../network-words.ts';
 import '../ws-weave.ts';
 import { peersOf, personOf, profileOf, type Pane, type Watched } from './pane.ts';
+import { words } from '../view-words.ts';
 
 function draw({ view, sample: { reading, status } }: Watched): TemplateResult {
   const { logs, more } = logsOf(reading);
-  const row = (who: string, clock: ReadonlyMap<ReplicaId, number>, words: string): TemplateResult =>
+  const row = (who: string, clock: ReadonlyMap<ReplicaId, number>, summary: string): TemplateResult =>
     html`<tr>
       <th scope="row">${who}</th>
       ${logs.map(log => {
@@ -22,17 +23,17 @@ function draw({ view, sample: { reading, status } }: Watched): TemplateResult {
           ${there}
         </td>`;
       })}
-      <td class="copy">${words}</td>
+      <td class="copy">${summary}</td>
     </tr>`;
   return html`<ws-weave .fingerprint=${reading.fingerprint}></ws-weave>
-    <p class="gloss">Same pattern on another screen = same content.</p>
+    <p class="gloss">${words.samePatternOn}</p>
     <table class="clocks">
       <caption class="sr-only">
-        How many changes of whose log each copy has
+        ${words.howManyChanges}
       </caption>
       <thead>
         <tr>
-          <th scope="col"><span class="sr-only">Copy</span></th>
+          <th scope="col"><span class="sr-only">${words.copy}</span></th>
           ${logs.map(log => {
             const person = personOf(view, log);
             const label = person === undefined ? log.slice(0, 3) : initialsOf(person.profile.name);
@@ -40,16 +41,14 @@ function draw({ view, sample: { reading, status } }: Watched): TemplateResult {
               scope="col"
               class="figure ${person === undefined ? 'past' : hueClass(person.profile.colour)}"
             >
-              ${label}
+              <span translate="no">${label}</span>
             </th>`;
           })}
-          <td class="copy" title="Logs that are equal everywhere">
-            ${more === 0 ? nothing : `+${String(more)} equal`}
-          </td>
+          <td class="copy" title=${words.logsEqualEverywhere}>${more === 0 ? nothing : words.equal(more)}</td>
         </tr>
       </thead>
       <tbody>
-        ${row('You', reading.clock, 'This copy')}
+        ${row(words.you, reading.clock, words.thisCopy)}
         ${peersOf({ ...view, status }).map(peer =>
           row(
             nameOf(profileOf(view, peer.replicaId).name),
@@ -88,8 +87,8 @@ const styles = css`
 export const copies: Pane = {
   column: 2,
   place: 1,
-  title: 'Copies',
-  note: () => 'as each said last',
+  title: words.copies,
+  note: () => words.asEachSaid,
   draw,
   styles,
 };

@@ -2,22 +2,22 @@
 import { css, html } from 'lit';
 import { tell } from '../../../ui/tell.ts';
 import type { Pane } from './pane.ts';
+import { words } from '../view-words.ts';
 
 export const lecture: Pane = {
   column: 2,
   place: 2,
-  title: 'Lecture',
+  title: words.lecture,
   note: () => '',
   draw: () =>
     html`<p>
-      Put the room on the wall. With everybody’s consent, part it by rows: both sides write and book, and then
-      it heals.
+      ${words.putRoomOn}
       <button
         type="button"
         class="lecture"
         @click=${(event: Event) => tell(event.currentTarget as HTMLElement, 'lecture-asked')}
       >
-        Hold a lecture here
+        ${words.holdLectureHere}
       </button>
     </p>`,
   styles: css`

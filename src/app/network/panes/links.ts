@@ -13,26 +13,28 @@ import type { WsSwitch } from '../../../ui/ws-switch.ts';
 import { bytesOf, linkWords } from '../network-words.ts';
 import '../ws-phi.ts';
 import { peersOf, profileOf, roundTripOf, type Pane, type Watched } from './pane.ts';
+import { numberOf, wholeDuration } from '../../../ui/format.ts';
+import { words } from '../view-words.ts';
 
 const delaysMs = [0, 50, 200, 1000, 3000];
 
 /** How improbable a silence is, in a word. The figure is for people who point at it. */
 function silence(phi: number | undefined, threshold: number): readonly [word: string, figure: string] {
   if (phi === undefined) return ['–', ''];
-  const figure = `phi ${phi >= 99.5 ? 'above 99' : phi.toFixed(1)}, of ${String(threshold)}`;
-  return [phi < 1 ? 'steady' : phi < threshold ? 'quiet' : 'gone', figure];
+  const figure = phi >= 99.5 ? words.phiAbove(threshold) : words.phi(numberOf(phi, 1), threshold);
+  return [phi < 1 ? words.steady : phi < threshold ? words.quiet : words.gone, figure];
 }
 function delayOf(ms: number): string {
-  return ms < 1000 ? `${String(ms)} ms` : `${String(ms / 1000)} s`;
+  return ms < 1000 ? roundTripOf(ms) : wholeDuration(ms);
 }
 
 function row(peer: PeerStatus, { session, view, sample, read }: Watched): TemplateResult {
   const { replicaId } = peer;
   const { name, colour } = profileOf(view, replicaId);
-  const shown = peer.sameDevice ? `${nameOf(name)}, other tab` : nameOf(name);
+  const shown = peer.sameDevice ? words.otherTab(nameOf(name)) : nameOf(name);
   const fresh = sample.status.peers.find(one => one.replicaId === replicaId) ?? peer;
   const link = sample.reading.links.get(replicaId);
-  const { tone, words } = linkWords(peer, view.status.online, link?.relayed);
+  const { tone, words: state } = linkWords(peer, view.status.online, link?.relayed);
   const [word, figure] = silence(fresh.phi, sample.status.phiThreshold);
   const delay = (event: Event): void => {
     session.network.setDelay(replicaId, Number((event.currentTarget as HTMLSelectElement).value));
@@ -51,7 +53,7 @@ function row(peer: PeerStatus, { session, view, sample, read }: Watched): Templa
         ?away=${peer.state === 'gone'}
         ?doubted=${peer.state === 'silent'}
       ></ws-avatar>
-      <span class="who"><span class="name">${shown}</span> <span class="words ${tone}">${words}</span></span>
+      <span class="who"><span class="name">${shown}</span> <span class="words ${tone}">${state}</span></span>
     </th>
     <td class="strip">
       <ws-phi
@@ -65,47 +67,44 @@ function row(peer: PeerStatus, { session, view, sample, read }: Watched): Templa
     <td class="figure passed">
       <span
         >${bytesOf(link?.inBytes ?? 0)}<span aria-hidden="true"> ↓</span
-        ><span class="sr-only"> in, </span></span
+        ><span class="sr-only"> ${words.received}, </span></span
       >
       <span
         >${bytesOf(link?.outBytes ?? 0)}<span aria-hidden="true"> ↑</span
-        ><span class="sr-only"> out</span></span
+        ><span class="sr-only"> ${words.sent}</span></span
       >
     </td>
     <td class="delay">
       <select
-        aria-label="Delay to and from ${shown}"
+        aria-label=${words.delayFrom(shown)}
         .value=${live(String(link?.delayMs ?? 0))}
         @change=${delay}
       >
-        ${delaysMs.map(ms => html`<option value=${ms}>${ms === 0 ? 'none' : delayOf(ms)}</option>`)}
+        ${delaysMs.map(ms => html`<option value=${ms}>${ms === 0 ? words.noDelay : delayOf(ms)}</option>`)}
       </select>
     </td>
     <td class="switch">
-      <ws-switch label="Link to ${shown}" .checked=${live(peer.linkOn)} @change=${cut}></ws-switch>
+      <ws-switch label=${words.linkTo(shown)} .checked=${live(peer.linkOn)} @change=${cut}></ws-switch>
     </td>
   </tr>`;
 }
 
 function draw(watched: Watched): TemplateResult {
   const peers = peersOf(watched.view);
-  if (peers.length === 0)
-    return html`<p class="empty">
-      Nobody else has been here yet. Share the link, or open this space in a second tab.
-    </p>`;
+  if (peers.length === 0) return html`<p class="empty">${words.nobodyElseHas}</p>`;
   return html`<table class="links">
     <caption class="sr-only">
-      Links of this tab
+      ${words.linksTab}
     </caption>
     <thead>
       <tr>
-        <th scope="col">Device</th>
-        <td class="strip">Silence, last minute</td>
-        <th scope="col" class="figure">Round trip</th>
-        <th scope="col" class="phi">Signal</th>
-        <th scope="col" class="figure passed">Data</th>
-        <th scope="col">Delay</th>
-        <th scope="col" class="switch">Link</th>
+        <th scope="col">${words.device}</th>
+        <td class="strip">${words.silenceLastMinute}</td>
+        <th scope="col" class="figure">${words.roundTrip}</th>
+        <th scope="col" class="phi">${words.signal}</th>
+        <th scope="col" class="figure passed">${words.data}</th>
+        <th scope="col">${words.delay}</th>
+        <th scope="col" class="switch">${words.link}</th>
       </tr>
     </thead>
     <tbody>
@@ -131,7 +130,7 @@ const styles = css`
   .who {
     display: inline-block;
     width: calc(100% - 34px);
-    margin-left: 6px;
+    margin-inline-start: 6px;
     vertical-align: middle;
   }
   .name,
@@ -182,7 +181,7 @@ const styles = css`
   }
   .switch {
     width: 1px;
-    padding-right: 0;
+    padding-inline-end: 0;
   }
   @media (pointer: coarse), (max-width: 899px) {
     select {
@@ -213,8 +212,8 @@ const styles = css`
 export const links: Pane = {
   column: 1,
   place: 1,
-  title: 'Links',
-  note: () => 'above the dashed line: probably gone',
+  title: words.links,
+  note: () => words.aboveDashedLine,
   draw,
   styles,
 };

@@ -2,12 +2,13 @@
 import { css, html } from 'lit';
 import { preload } from '../../chunks.ts';
 import type { Pane } from './pane.ts';
+import { words } from '../view-words.ts';
 
 export const loom: Pane = {
   column: 1,
   place: 2,
-  title: 'Loom',
-  note: () => 'the last minute, as this tab knows it',
+  title: words.loom,
+  note: () => words.lastMinuteAs,
   draw: ({ session }) => {
     // The picture fills its place as soon as its code is here.
     if (customElements.get('ws-loom') === undefined) preload('loom');

@@ -6,11 +6,12 @@ import { nameOf } from '../../../ui/names.ts';
 import { tell } from '../../../ui/tell.ts';
 import '../../../ui/ws-switch.ts';
 import type { WsSwitch } from '../../../ui/ws-switch.ts';
-import { linkWords, meshSentence } from '../network-words.ts';
+import { mapLabel, stateOf, meshSentence } from '../network-words.ts';
 import '../ws-mesh.ts';
 import type { MeshNode } from '../ws-mesh.ts';
 import { leaderOf } from './leads.ts';
 import { profileOf, roundTripOf, type Pane, type Watched } from './pane.ts';
+import { words } from '../view-words.ts';
 
 const sentenceOf = ({ view: { status }, sample }: Watched): string =>
   meshSentence(
@@ -26,13 +27,13 @@ function nodesOf({ session, view, sample }: Watched): MeshNode[] {
   const leads = (id: ReplicaId | undefined) =>
     id !== undefined && id === leader ? standings?.get(id)?.term : undefined;
   const others = view.status.peers.map((peer): MeshNode => {
-    const { state, words } = linkWords(peer, view.status.online);
+    const state = stateOf(peer, view.status.online);
     const reading = sample.reading.links.get(peer.replicaId);
     const profile = profileOf(view, peer.replicaId);
     // From the same sample as the table of links.
     const { roundTripMs } = sample.status.peers.find(one => one.replicaId === peer.replicaId) ?? peer;
     const roundTrip = roundTripMs === undefined ? '' : roundTripOf(roundTripMs);
-    const away = reading?.relayed === undefined ? roundTrip : 'relayed';
+    const away = reading?.relayed === undefined ? roundTrip : words.relayed;
     return {
       id: peer.replicaId,
       name: nameOf(profile.name),
@@ -40,7 +41,7 @@ function nodesOf({ session, view, sample }: Watched): MeshNode[] {
       leads: leads(peer.replicaId),
       link: {
         state,
-        label: state === 'connected' ? away : state === 'off' ? '' : words.toLocaleLowerCase(),
+        label: state === 'connected' ? away : state === 'off' ? '' : mapLabel(peer),
         bytesPerS: sample.histories.get(peer.replicaId)?.bytesPerS ?? 0,
         delayMs: reading?.delayMs ?? 0,
         linkedWith: reading?.linkedWith ?? [],
@@ -73,12 +74,12 @@ const styles = css`
 export const mesh: Pane = {
   column: 0,
   place: 1,
-  title: 'Mesh',
+  title: words.mesh,
   note: sentenceOf,
   draw: watched =>
     html`<ws-switch
         class="tab"
-        label="Network of this tab"
+        label=${words.networkTab}
         labelled
         .checked=${live(watched.view.networkSwitch)}
         @change=${(event: Event) => {
@@ -92,6 +93,6 @@ export const mesh: Pane = {
         .colourOf=${(author: ReplicaId) => profileOf(watched.view, author).colour}
         sentence=${sentenceOf(watched)}
       ></ws-mesh>
-      <a class="lab" href="lab.html" target="_blank">Break a whole cluster, in the Lab</a>`,
+      <a class="lab" href="lab.html" target="_blank">${words.breakWholeCluster}</a>`,
   styles,
 };

@@ -4,9 +4,10 @@ import type { ReplicaId } from '../../../base/ids.ts';
 import type { PeerStatus } from '../../../replica/status.ts';
 import type { Person, SpaceSession } from '../../session/space-session.ts';
 import type { Profile } from '../../../replica/peers/profile.ts';
-import { duration } from '../../../ui/format.ts';
+import { numberOf, duration } from '../../../ui/format.ts';
 import type { SessionView } from '../../session/session-controller.ts';
 import type { NetworkSample } from '../network-controller.ts';
+import { words } from '../../../ui/format-words.ts';
 
 export interface Watched {
   readonly session: SpaceSession;
@@ -48,4 +49,5 @@ export function peersOf({ status, devices }: SessionView): readonly PeerStatus[]
   );
 }
 
-export const roundTripOf = (ms: number): string => (ms < 999.5 ? `${ms.toFixed(0)} ms` : duration(ms));
+export const roundTripOf = (ms: number): string =>
+  ms < 999.5 ? words.milliseconds(numberOf(ms)) : duration(ms);

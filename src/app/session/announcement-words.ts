@@ -3,6 +3,7 @@ import { isOtherDevice, type SyncStatus } from '../../replica/status.ts';
 import type { Person } from './space-session.ts';
 import { nameOf } from '../../ui/names.ts';
 import { listOf } from '../../ui/format.ts';
+import { t } from '../../ui/messages.ts';
 
 /** Changes that are important enough to be said aloud; undefined for everything else. */
 export interface Presence {
@@ -26,11 +27,23 @@ export function presenceOf(status: SyncStatus, people: readonly Person[]): Prese
 
 export function announcement(before: Presence, now: Presence, isReader = false): string | undefined {
   if (before.online && !now.online)
-    return `You’re offline.${isReader ? '' : ' Keep writing: your changes are sent when you’re back.'}`;
+    return isReader
+      ? t('announce.youreOffline', 'You’re offline.')
+      : t(
+          'announce.youreOfflineKeep',
+          'You’re offline. Keep writing: your changes are sent when you’re back.',
+        );
   const arrived = [...now.here].filter(([replicaId]) => !before.here.has(replicaId)).map(([, name]) => name);
   const arrivals =
-    arrived.length === 0 ? undefined : `${listOf(arrived)} ${arrived.length === 1 ? 'is' : 'are'} here.`;
+    arrived.length === 0
+      ? undefined
+      : t('announce.arrivals', '{arrived} {count, plural, one {is} other {are}} here.', {
+          arrived: listOf(arrived),
+          count: arrived.length,
+        });
   if (!before.online && now.online)
-    return arrivals === undefined ? 'Back online.' : `Back online. ${arrivals}`;
+    return arrivals === undefined
+      ? t('announce.backOnline', 'Back online.')
+      : t('announce.backOnlineArrivals', 'Back online. {arrivals}', { arrivals });
   return arrivals;
 }

@@ -1,0 +1,5 @@
+/** What kinds of device are called. */
+import { t } from '../../ui/messages.ts';
+
+export const kindName = (kind = 'device'): string =>
+  t('people.deviceKind', '{kind, select, phone {phone} computer {computer} other {device}}', { kind });

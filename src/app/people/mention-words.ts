@@ -1,0 +1,8 @@
+/** The suggestions after an `@`. */
+import { t } from '../../ui/messages.ts';
+
+export const words = {
+  you: t('people.mention.you', 'you'),
+  online: t('people.mention.online', 'online'),
+  everyone: t('people.mention.everyone', 'everyone'),
+};

@@ -1,0 +1,16 @@
+/** What is said when an action throws. */
+import { html, type TemplateResult } from 'lit';
+import { errorMessage, isImportFailure } from '../../base/errors.ts';
+import { frameWords } from '../session/frame-words.ts';
+import { errorDetails } from './error-details.ts';
+import { t } from '../../ui/messages.ts';
+
+function sentenceOf(error: unknown): string {
+  if (isImportFailure(error)) return frameWords.unloaded;
+  return error instanceof DOMException && error.name === 'QuotaExceededError'
+    ? t('error.diskFull', 'That didn’t work: this device’s disk is full.')
+    : t('error.unknown', 'That didn’t work.');
+}
+
+export const errorText = (error: unknown): TemplateResult =>
+  html`${sentenceOf(error)} ${errorDetails(errorMessage(error))}`;

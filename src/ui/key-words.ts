@@ -1,0 +1,14 @@
+/** What is printed on the keys. */
+import { t } from './messages.ts';
+
+export const words = {
+  control: t('keys.control', 'Ctrl'),
+  alt: t('keys.alt', 'Alt'),
+  shift: t('keys.shift', 'Shift'),
+  escape: t('keys.escape', 'Esc'),
+  enter: t('keys.enter', 'Enter'),
+  tab: t('keys.tab', 'Tab'),
+  space: t('keys.space', 'Space'),
+  delete: t('keys.delete', 'Delete'),
+  click: t('keys.click', 'Click'),
+};

@@ -1,0 +1,10 @@
+/** Shown in place of a part whose code did not load. */
+import { t } from './messages.ts';
+
+export const words = {
+  partAppDid: t(
+    'loading.partAppDid',
+    'This part of the app did not load. What is in the document is safe on this device.',
+  ),
+  tryAgain: t('loading.tryAgain', 'Try again'),
+};

@@ -38,7 +38,7 @@ test('an invitation outlives a disk that fails and the browser inside another pr
   });
   const bo = await pageOf(failing, link);
   await expect(title(bo)).toHaveText('Peerloom can’t save on this device');
-  await expect(bo.getByRole('main')).toContainText('opening the backing store”.');
+  await expect(bo.getByRole('main')).toContainText('opening the backing store.');
   await expect(bo).toHaveURL(`${server.url}/`);
   await bo.getByRole('button', { name: 'Try again' }).click();
   await expect(editorOf(bo)).toContainText('The ferry leaves at nine.');

@@ -7,6 +7,11 @@ import { t } from '../../ui/messages.ts';
 
 function sentenceOf(error: unknown): string {
   if (isImportFailure(error)) return frameWords.unloaded;
+  if (error instanceof Error && error.cause === 'history-awaited')
+    return t(
+      'error.historyAwaited',
+      'That didn’t work: this device is still waiting for the history, which comes when a device that has it is online.',
+    );
   return error instanceof DOMException && error.name === 'QuotaExceededError'
     ? t('error.diskFull', 'That didn’t work: this device’s disk is full.')
     : t('error.unknown', 'That didn’t work.');

@@ -42,6 +42,7 @@ export class LogReader {
     if (replica.verification.type === 'promised')
       throw new UnreadableLog(
         'this device is still waiting for the history, which comes when a device that has it is online',
+        { cause: 'history-awaited' },
       );
     return new LogReader(replica);
   }

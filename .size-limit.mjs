@@ -35,10 +35,10 @@ async function ofExport(library, name, kB) {
 }
 
 export default [
-  ofApp('first editable page', firstPage, 348),
-  ofApp('offline copy', offlineCopy, 1700),
+  ofApp('first editable page', firstPage, 356),
+  ofApp('offline copy', offlineCopy, 1750),
   ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 260),
-  ...catalogues.map(file => ofApp(file, [file], 60)),
+  ...catalogues.map(file => ofApp(file, [file], 45)),
   ofApp('Lab', lab, 1470),
   ofApp('guest page', guestPageOf('dist'), 80),
   await ofExport('space', 'openSpace', 195),

@@ -1,19 +1,10 @@
 /** The app in other languages, and beside them. pseudo-language.spec.ts goes through the screens. */
 import type { Page } from '@playwright/test';
-import { readCatalogue } from '../scripts/messages/catalogues.ts';
 import { Booker } from './booking.ts';
 import { button, invitationOf, main, makeLink, memberOf12, phone } from './guest-screens.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
-
-const english = readCatalogue('en');
-const german = readCatalogue('de');
-const inGerman = (text: string) =>
-  new RegExp(
-    `^(${Object.keys(english)
-      .flatMap(id => (english[id] === text ? german[id] : []))
-      .join('|')})$`,
-  );
+import { inGerman } from './pseudo-language.ts';
 
 test('the browser’s language is the only one loaded, and works offline', async ({ browser, server }) => {
   const context = await browser.newContext({ locale: 'de-AT', serviceWorkers: 'allow' });

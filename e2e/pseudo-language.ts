@@ -6,9 +6,25 @@ import { TYPE } from '@formatjs/icu-messageformat-parser';
 import type { BrowserContext, Page } from '@playwright/test';
 import { messagesOfPage } from '../scripts/build/messages.ts';
 import { allElements, compile } from '../scripts/messages/icu.ts';
+import { readCatalogue } from '../scripts/messages/catalogues.ts';
 
 export const pseudo = (text: string): string =>
   text.replace(/[aeiou]/gi, vowel => `${vowel}\u0301${vowel.toLowerCase()}\u0302`).normalize();
+
+const english = Object.entries(readCatalogue('en'));
+const german = readCatalogue('de');
+
+/** Matches the German of any message that has this English, whatever its parameters hold. */
+export function inGerman(text: string): RegExp {
+  const patterns = english
+    .filter(([, message]) => message.replace(/\{\w+\}/g, '*') === text)
+    .map(([id]) => german[id]!.replace(/[.?()+]/g, '\\$&').replace(/\{\w+\}/g, '.*').replace(/\s/g, '\\s'));
+  if (patterns.length === 0) throw new Error(`No message reads "${text}".`);
+  return new RegExp(`^(?:${patterns.join('|')})$`);
+}
+
+/** The same for the pseudo-language. */
+export const inPseudo = (text: string): RegExp => new RegExp(`^${pseudo(text).replace(/[()]/g, '.').replaceAll('*', '.*')}$`);
 
 /** It is served in place of the German catalogue, so the context's locale must be German. */
 export async function servePseudoLanguage(context: BrowserContext): Promise<void> {

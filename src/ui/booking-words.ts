@@ -303,8 +303,6 @@ function waitingWords(missing: readonly string[], needed: number): DecidingWords
   };
 }
 
-export const listed = wholeListOf;
-
 /** Why this device cannot take over. `nameOfPeer`: of the one who knows more. */
 export function refusalWords(refusal: RecoveryRefusal, further: string | undefined): string {
   switch (refusal.reason) {

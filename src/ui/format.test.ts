@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { dayOf, timeOf, whenOf } from './format.ts';
+import { dayOf, duration, timeOf, whenOf } from './format.ts';
 
 const at = (year: number, month: number, day: number, hour = 18, minute = 40) =>
   new Date(year, month - 1, day, hour, minute).getTime();
@@ -36,4 +36,16 @@ test('whose clock is a few seconds ahead writes today, at midnight too', () => {
 test('a time of day stands alone only if it is read on that day', () => {
   expect(timeOf(at(2026, 11, 26, 9), now)).toBe('09:40');
   expect(timeOf(at(2026, 11, 25, 23), now)).toBe('25 November 2026, 23:40');
+});
+
+test('durations grow in unit', () => {
+  expect([40, 400, 9960, 89_000, 90_000, 3 * 3_600_000, 72 * 3_600_000].map(duration)).toEqual([
+    '40 ms',
+    '0.4 s',
+    '10 s',
+    '89 s',
+    '2 min',
+    '3 h',
+    '3 days',
+  ]);
 });

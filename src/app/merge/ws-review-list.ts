@@ -21,6 +21,7 @@ import { styles } from './ws-merged.styles.ts';
 import { restoreDisplaced } from '../tables/restore-cells.ts';
 import { inlineOf } from './formatted.ts';
 import { lostValueOf } from './lost-value.ts';
+import { withLocalDates } from '../../ui/wall-dates.ts';
 
 const words = all.entries;
 
@@ -41,7 +42,7 @@ export function sentenceOf(session: SpaceSession, entry: ReviewEntry): string {
   const { type, target, author } = entry;
   const isOwn = author !== undefined && session.devicesOfPerson(session.deviceId).includes(author);
   const name = nameOf((author && nameOfDevice(session, author)) ?? '');
-  const title = storedTitle(session, target).read();
+  const title = withLocalDates(storedTitle(session, target).read());
   switch (type) {
     case 'title':
     case 'shortened-title':
@@ -50,7 +51,7 @@ export function sentenceOf(session: SpaceSession, entry: ReviewEntry): string {
       return words.note(isOwn, name, title);
     case 'value': {
       const { field = '', now = '' } = lostValueOf(session, entry) ?? {};
-      return words.value(isOwn, name, field, title, now);
+      return words.value(isOwn, name, field, title, withLocalDates(now));
     }
     case 'deletion':
       if (isMoved(session, target)) return words.moved(title);
@@ -169,7 +170,7 @@ export class WsReviewList extends LitElement {
     return html`<li>
       <div>
         <p class="place">${place}</p>
-        ${type === 'deletion' ? nothing : html`<p class="words"><ins>${type === 'cell' ? inlineOf(text) : text}</ins></p>`}
+        ${type === 'deletion' ? nothing : html`<p class="words"><ins>${type === 'cell' ? inlineOf(text) : withLocalDates(text)}</ins></p>`}
         ${this.contents.get(entry.key)?.map(line => html`<p class="words">${line}</p>`)}
         <p class="sum">${sentenceOf(this.session, entry)}</p>
       </div>

@@ -21,7 +21,8 @@ class Tour {
   }
   own = (text: string): string => (this.#isPseudo ? pseudo(text) : text);
   label = (english: string): RegExp => (this.#isPseudo ? inPseudo : inGerman)(english);
-  find = (role: Role, english: string): Locator => this.page.getByRole(role, { name: this.label(english) }).last();
+  find = (role: Role, english: string): Locator =>
+    this.page.getByRole(role, { name: this.label(english) }).last();
   press = (english: string, role: Role = 'button') => this.find(role, english).click();
   key = (key: string) => this.page.keyboard.press(key);
   get dialog(): Locator {
@@ -37,13 +38,16 @@ class Tour {
     // A screen's parts load lazily, and nothing says when the last one is there.
     await this.page.waitForTimeout(500);
     for (const fault of await languageFaultsOf(this.page))
-      if (!this.faults.has(fault) && (this.#isPseudo || fault.startsWith('clipped'))) this.faults.set(fault, screen);
+      if (!this.faults.has(fault) && (this.#isPseudo || fault.startsWith('clipped')))
+        this.faults.set(fault, screen);
     const folder = process.env.PEERLOOM_SHOTS;
     const name = `${this.#isPseudo ? 'pseudo' : 'de'}-${String(this.page.viewportSize()?.width)}-${screen}`;
     if (folder !== undefined) await this.page.screenshot({ path: `${folder}/${name}.png` });
   }
   async unfold(within: Locator): Promise<void> {
-    await within.locator('details').evaluateAll(folds => folds.forEach(fold => fold.setAttribute('open', '')));
+    await within
+      .locator('details')
+      .evaluateAll(folds => folds.forEach(fold => fold.setAttribute('open', '')));
   }
   /** Looks at the dialog, if there is one, and leaves it. */
   async lookAndLeave(screen: string, shown?: Locator): Promise<void> {
@@ -68,7 +72,8 @@ class Tour {
     }
   }
   async rail(): Promise<void> {
-    if (!(await this.find('button', 'New document').isVisible())) await this.press('Documents');
+    if (!(await this.find('button', 'New document').isVisible()))
+      await this.page.getByRole('banner').getByRole('button').first().click();
   }
   async add(kind: string, field: string, name: string): Promise<void> {
     await this.rail();
@@ -84,7 +89,10 @@ class Tour {
   }
   async beside(tab: string): Promise<void> {
     await expect(async () => {
-      if (!(await this.find('tab', tab).isVisible())) await this.page.getByRole('button', { name: new RegExp(`${this.label('People').source.slice(0, -1)}, `) }).click();
+      if (!(await this.find('tab', tab).isVisible()))
+        await this.page
+          .getByRole('button', { name: new RegExp(`${this.label('People').source.slice(0, -1)}, `) })
+          .click();
       await this.find('tab', tab).click({ timeout: 3000 });
     }).toPass();
   }
@@ -113,7 +121,7 @@ const writing: Journey = async tour => {
   await page.getByText(tour.own('neun')).click();
   await tour.key('ControlOrMeta+k');
   await tour.lookAndLeave('commands', tour.dialog);
-  for (const command of ['Keyboard shortcuts', 'Export…', 'Import…', 'Files']) {
+  for (const command of ['Keyboard shortcuts', 'Export…', 'Files']) {
     await tour.command(command);
     await tour.lookAndLeave(command, tour.dialog);
   }
@@ -162,7 +170,10 @@ const planning: Journey = async (tour, openGuest) => {
   await guest.look('guest-poll');
   await tour.menu('document-menu', async () => {
     await tour.rail();
-    await page.getByRole('navigation').getByRole('button', { name: `${tour.own('Ausflug')}:` }).click();
+    await page
+      .getByRole('navigation')
+      .getByRole('button', { name: `${tour.own('Ausflug')}:` })
+      .click();
   });
 };
 
@@ -176,12 +187,16 @@ const booking: Journey = async (tour, openGuest) => {
   await page.getByLabel(tour.label('Length of each (minutes)')).fill('20');
   await tour.look('dates');
   await tour.dialog.locator('.primary').click();
-  await page.locator('.bookable').first().getByRole('button', { name: tour.label('Book *') }).click();
+  await page
+    .locator('.bookable')
+    .first()
+    .getByRole('button', { name: tour.label('Book *') })
+    .click();
   await tour.look('sheet', page.getByText(tour.label('Confirmed')));
   const guest = await openGuest(await guestLink(tour));
   await guest.find('textbox', 'Your name').fill(tour.own('Pia'));
   await guest.page.getByRole('button', { name: /16:20/ }).click();
-  await guest.look('guest-sheet', guest.page.getByText(tour.label('Confirmed.')).first());
+  await guest.look('guest-sheet', guest.find('button', 'Add to calendar'));
   await tour.menu('slot-menu', () => page.locator('.bookable ws-menu').last().getByRole('button').click());
   await tour.menu('sheet-options', () => tour.press('Sheet options'));
   await tour.press('Week');
@@ -230,8 +245,10 @@ const together: Journey = async tour => {
     await tour.look(`network-${String(n)}`);
   }
   await tour.press('Close the network view');
-  await tour.beside('People');
-  await tour.menu('person', () => page.getByRole('button', { name: `${tour.own('Bo')}:` }).click());
+  await tour.menu('person', async () => {
+    await tour.beside('People');
+    await page.getByRole('button', { name: `${tour.own('Bo')}:` }).click();
+  });
 };
 
 const settings: Journey = async tour => {
@@ -258,27 +275,33 @@ for (const { isPseudo, width, tag } of [
   { isPseudo: false, width: 390, tag: '@slow' },
 ])
   for (const [name, journey] of Object.entries({ writing, planning, booking, together, settings }))
-    test(`${name}, ${isPseudo ? 'pseudo-language' : 'German'}, ${String(width)} px`, { tag }, async ({ browser, plainServer }) => {
-      const tours: Tour[] = [];
-      const open = async (url: string): Promise<Tour> => {
-        const context = await browser.newContext({
-          locale: 'de-DE',
-          timezoneId: 'Europe/Berlin',
-          reducedMotion: 'reduce',
-          viewport: { width, height: 800 },
-          hasTouch: width < 700,
-        });
-        context.setDefaultTimeout(20_000); // DEBUG
-        if (isPseudo) await servePseudoLanguage(context);
-        const tour = new Tour(await context.newPage(), isPseudo);
-        tours.push(tour);
-        await tour.page.goto(url);
-        return tour;
-      };
-      const tour = await open(plainServer.url);
-      await tour.page.evaluate(() => customElements.whenDefined('ws-tools').then(() => undefined));
-      await tour.find('textbox', 'Page').focus();
-      await journey(tour, open).finally(() =>
-        expect.soft(tours.flatMap(({ faults }) => [...faults].map(([fault, screen]) => `${screen}: ${fault}`))).toEqual([]),
-      );
-    });
+    test(
+      `${name}, ${isPseudo ? 'pseudo-language' : 'German'}, ${String(width)} px`,
+      { tag },
+      async ({ browser, plainServer }) => {
+        const tours: Tour[] = [];
+        const open = async (url: string): Promise<Tour> => {
+          const context = await browser.newContext({
+            locale: 'de-DE',
+            timezoneId: 'Europe/Berlin',
+            reducedMotion: 'reduce',
+            viewport: { width, height: 800 },
+            hasTouch: width < 700,
+          });
+          context.setDefaultTimeout(20_000); // DEBUG
+          if (isPseudo) await servePseudoLanguage(context);
+          const tour = new Tour(await context.newPage(), isPseudo);
+          tours.push(tour);
+          await tour.page.goto(url);
+          return tour;
+        };
+        const tour = await open(plainServer.url);
+        await tour.page.evaluate(() => customElements.whenDefined('ws-tools').then(() => undefined));
+        await tour.find('textbox', 'Page').focus();
+        await journey(tour, open).finally(() =>
+          expect
+            .soft(tours.flatMap(({ faults }) => [...faults].map(([fault, screen]) => `${screen}: ${fault}`)))
+            .toEqual([]),
+        );
+      },
+    );

@@ -2,6 +2,7 @@
  * A pseudo-language: English with each vowel accented and doubled, which is about a third longer.
  * Tests type their own text in it too, so a plain vowel on the screen is untranslated text.
  */
+import { setTimeout } from 'node:timers/promises';
 import { TYPE } from '@formatjs/icu-messageformat-parser';
 import type { BrowserContext, Page } from '@playwright/test';
 import { messagesOfPage } from '../scripts/build/messages.ts';
@@ -18,13 +19,18 @@ const german = readCatalogue('de');
 export function inGerman(text: string): RegExp {
   const patterns = english
     .filter(([, message]) => message.replace(/\{\w+\}/g, '*') === text)
-    .map(([id]) => german[id]!.replace(/[.?()+]/g, '\\$&').replace(/\{\w+\}/g, '.*').replace(/\s/g, '\\s'));
+    .map(([id]) =>
+      german[id]!.replace(/[.?()+]/g, '\\$&')
+        .replace(/\{\w+\}/g, '.*')
+        .replace(/\s/g, '\\s'),
+    );
   if (patterns.length === 0) throw new Error(`No message reads "${text}".`);
   return new RegExp(`^(?:${patterns.join('|')})$`);
 }
 
 /** The same for the pseudo-language. */
-export const inPseudo = (text: string): RegExp => new RegExp(`^${pseudo(text).replace(/[()]/g, '.').replaceAll('*', '.*')}$`);
+export const inPseudo = (text: string): RegExp =>
+  new RegExp(`^${pseudo(text).replace(/[()]/g, '.').replaceAll('*', '.*')}$`);
 
 /** It is served in place of the German catalogue, so the context's locale must be German. */
 export async function servePseudoLanguage(context: BrowserContext): Promise<void> {
@@ -36,7 +42,11 @@ export async function servePseudoLanguage(context: BrowserContext): Promise<void
         if (element.type === TYPE.literal) element.value = pseudo(element.value);
       return message;
     });
-    await context.route(`**/catalogue-${page}-de-*`, route => route.fulfill({ json }));
+    await context.route(`**/catalogue-${page}-de-*`, async route => {
+      // It comes after the scripts, so that text which does not wait for it stays English.
+      await setTimeout(1000);
+      await route.fulfill({ json });
+    });
   }
 }
 
@@ -48,10 +58,9 @@ function readScreen(): { texts: string[]; clipped: string[] } {
   const isCutByAncestor = (element: Element): boolean => {
     const { left, right } = element.getBoundingClientRect();
     for (let outer = parentOf(element); outer !== document.documentElement; outer = parentOf(outer)) {
-      const { overflowX, textOverflow, position } = getComputedStyle(outer);
+      const { overflowX, position } = getComputedStyle(outer);
       if (/auto|scroll/.test(overflowX) && outer.matches('.columns, table, [class*=scroll], [role=toolbar]'))
         return false;
-      if (textOverflow === 'ellipsis') return false;
       const box = outer.getBoundingClientRect();
       if (overflowX !== 'visible' && box.width > 1 && (right > box.right + 1 || left < box.left - 1))
         return true;
@@ -65,18 +74,17 @@ function readScreen(): { texts: string[]; clipped: string[] } {
       if (!(element.closest('select') ?? element).checkVisibility({ visibilityProperty: true })) continue;
       const own = [...element.childNodes].map(node => (node instanceof Text ? node.data : '')).join('');
       const labels = ['aria-label', 'aria-description', 'title', 'placeholder', 'alt'];
-      if (element.closest('[translate=no], option[lang]') === null)
+      if (element.closest('[translate=no]') === null)
         texts.push(own, ...labels.map(name => element.getAttribute(name) ?? ''));
       const isDrawn =
         element.getBoundingClientRect().width > 1 && element.closest('.sr-only, .cm-content') === null;
       if (!/\p{L}/u.test(own) || !isDrawn) continue;
-      // People's titles may end in an ellipsis.
-      const { textOverflow, overflowX } = getComputedStyle(element);
+      const { overflowX } = getComputedStyle(element);
       const isOver =
         element instanceof HTMLElement &&
         element.clientWidth > 0 &&
         element.scrollWidth > element.clientWidth + 1;
-      if ((isOver && textOverflow !== 'ellipsis' && overflowX !== 'auto') || isCutByAncestor(element))
+      if ((isOver && overflowX !== 'auto') || isCutByAncestor(element))
         clipped.push(`${element.localName}.${element.classList.value}: ${own.trim().slice(0, 60)}`);
     }
   };

@@ -25,7 +25,8 @@ async function main(): Promise<void> {
   // In the order in which they are needed. A guest's link takes many round trips after its code has
   // loaded, and the mailbox's text has to be checked and stored. The editor loads meanwhile.
   if (arrival.type === 'opening') {
-    const engine = load.documentEngine().catch(() => undefined);
+    // The engine's chunk imports the shell. The page preloads both, so this delays no download.
+    const engine = language.then(load.documentEngine).catch(() => undefined);
     if (arrival.isGuest) {
       const links = load.links().catch(() => undefined);
       // A browser has six connections, so the first request to the mailbox goes before the other chunks.

@@ -28,7 +28,7 @@ import { guestLinksWarning } from '../documents/guest-links.ts';
 import { deviceLabel } from '../people/device-name.ts';
 import { failureText } from './task-failure.ts';
 import { words } from './lost-words.ts';
-import { shelfTitle } from '../session/shelf-title.ts';
+import { shelfTitle } from '../documents/shelf-title.ts';
 
 /** A thief can use the lost device's links in a second browser. Devices that came this recently are shown. */
 const recentMs = 14 * 24 * 3_600_000;

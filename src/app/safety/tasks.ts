@@ -30,7 +30,7 @@ import { type OpenSpaces, type OpenSpace, applyAndSend, applyRecord } from './op
 import { printoutOf } from './printout.ts';
 import { words } from './words.ts';
 import { forOthers } from '../session/public-root.ts';
-import { isUntitled, shelfTitle } from '../session/shelf-title.ts';
+import { isUntitled, shelfTitle } from '../documents/shelf-title.ts';
 
 export const addHref = `${settingsHref}/add/`;
 export const appAddress = (): string => forOthers(appRoot).replace(/^https?:\/\/|\/$/g, '');

@@ -38,7 +38,7 @@ import { findPublicRoot } from '../session/public-root.ts';
 import { deviceLabel } from '../people/device-name.ts';
 import './ws-erase.ts';
 import { failureText } from './task-failure.ts';
-import { shelfTitle } from '../session/shelf-title.ts';
+import { shelfTitle } from '../documents/shelf-title.ts';
 
 const styles = css`
   dl {

@@ -14,7 +14,7 @@ import { styles } from './ws-home.styles.ts';
 import { kindOf } from '../../workspace/model/catalogue.ts';
 import { addressOfInvitation } from '../sharing/pasted-invitation.ts';
 import { formStyles } from '../../ui/form.styles.ts';
-import { shelfTitle } from '../session/shelf-title.ts';
+import { shelfTitle } from '../documents/shelf-title.ts';
 
 /** How many documents, from all spaces, are shown as recent. */
 const recentMax = 6;

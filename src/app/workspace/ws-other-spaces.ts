@@ -9,7 +9,7 @@ import type { ListedSpace, SpaceShelf } from '../session/shelf-session.ts';
 import { hasNews, watchNews } from '../session/space-news.ts';
 import { words } from './words.ts';
 import { styles as railStyles } from './ws-rail.styles.ts';
-import { isUntitled, shelfTitle } from '../session/shelf-title.ts';
+import { isUntitled, shelfTitle } from '../documents/shelf-title.ts';
 
 const styles = css`
   :host {

@@ -9,7 +9,7 @@ import type { DocumentsView, ListedDocument } from '../documents/documents-contr
 import { RailTrash } from './rail-trash.ts';
 import { FoldersController, indentOf, type RailRow } from './folders-controller.ts';
 import { RowsController } from './rows-controller.ts';
-import { kinds, contentOf, iconOf } from '../documents/by-kind.ts';
+import { storedTitleOf, kinds, contentOf, iconOf } from '../documents/by-kind.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { homeHref, settingsHref } from '../session/route.ts';
 import { EntranceController } from '../intake/entrance.ts';
@@ -390,7 +390,7 @@ export class WsRail extends LitElement {
                 label: words.rail.spaceName,
                 className: 'space',
                 placeholder:
-                  first === undefined || first.shown === kinds.page.untitled
+                  first === undefined || storedTitleOf(first) === kinds.page.storedUntitled
                     ? words.rail.nameSpace
                     : first.shown,
                 isReadOnly: this.#isReader,

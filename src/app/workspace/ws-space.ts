@@ -12,7 +12,7 @@ import { afterOpening, load, preload } from '../chunks.ts';
 import { CommentingController } from './commenting-controller.ts';
 import { isReadable, removedLine } from '../documents/absence.ts';
 import type { DocumentElement } from '../documents/kind.ts';
-import { kinds } from '../documents/by-kind.ts';
+import { storedTitleOf, kinds } from '../documents/by-kind.ts';
 import { AuthorController } from '../history/author-controller.ts';
 import { PastController } from '../history/past-controller.ts';
 import { listenForFiles } from '../intake/intake-listener.ts';
@@ -264,7 +264,11 @@ export class WsSpace extends LitElement {
   #renderWelcome(session: SpaceSession): TemplateResult | typeof nothing {
     const { view, page } = this.#documents;
     if (page !== session.firstPage || session.isReader || this.joining || this.#guest.isGuest) return nothing;
-    if (view?.documents.length !== 1 || view.name !== '' || view.current.shown !== kinds.page.untitled)
+    if (
+      view?.documents.length !== 1 ||
+      view.name !== '' ||
+      storedTitleOf(view.current) !== kinds.page.storedUntitled
+    )
       return nothing;
     return html`<ws-welcome
       .session=${session}

@@ -335,7 +335,9 @@ class WsDates extends LitElement {
               ${guard([], () =>
                 [...new Set([...Intl.supportedValuesOf('timeZone'), zone])].map(
                   one =>
-                    html`<option value=${one} ?selected=${one === zone}>${one.replaceAll('_', ' ')}</option>`,
+                    html`<option translate="no" value=${one} ?selected=${one === zone}>
+                      ${one.replaceAll('_', ' ')}
+                    </option>`,
                 ),
               )}
             </select></label

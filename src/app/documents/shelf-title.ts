@@ -1,10 +1,11 @@
 /** The shelf stores the names of spaces and of recent documents with English placeholders. */
 import { nameWords } from '../../ui/name-words.ts';
+import { kinds } from './by-kind.ts';
 
-export const isUntitled = (stored: string): boolean => stored === '' || stored === 'Untitled';
+export const isUntitled = (stored: string): boolean => stored === '' || stored === kinds.page.storedUntitled;
 
 /** A stored name as it is drawn. */
 export function shelfTitle(stored: string, ifEmpty = nameWords.untitled): string {
   if (stored === '') return ifEmpty;
-  return isUntitled(stored) ? nameWords.untitled : stored;
+  return Object.values(kinds).find(kind => kind.storedUntitled === stored)?.untitled ?? stored;
 }

@@ -72,6 +72,8 @@ class Tour {
     }
   }
   async rail(): Promise<void> {
+    // On a phone, Escape may be about to close it.
+    await this.page.waitForTimeout(500);
     if (!(await this.find('button', 'New document').isVisible()))
       await this.page.getByRole('banner').getByRole('button').first().click();
   }
@@ -203,8 +205,11 @@ const booking: Journey = async (tour, openGuest) => {
   await tour.look('week');
   await tour.rail();
   await tour.look('rail');
-  await page.locator('ws-news').getByRole('button').click();
-  await tour.look('news');
+  for (const list of ['What’s new', 'Coming up']) {
+    await tour.rail();
+    await tour.press(list);
+    await tour.lookAndLeave(list);
+  }
 };
 
 const together: Journey = async tour => {

@@ -78,7 +78,8 @@ function readScreen(): { texts: string[]; clipped: string[] } {
         texts.push(own, ...labels.map(name => element.getAttribute(name) ?? ''));
       const isDrawn =
         element.getBoundingClientRect().width > 1 && element.closest('.sr-only, .cm-content') === null;
-      if (!/\p{L}/u.test(own) || !isDrawn) continue;
+      // The sidebar shortens documents' titles in any language.
+      if (!/\p{L}/u.test(own) || !isDrawn || element.matches('a > .title')) continue;
       const { overflowX } = getComputedStyle(element);
       const isOver =
         element instanceof HTMLElement &&

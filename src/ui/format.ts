@@ -11,9 +11,6 @@ import { cachedIntl, dateFormat, numberFormat } from './intl-cache.ts';
 export const numberOf = (value: number, decimals = 0): string =>
   numberFormat({ minimumFractionDigits: decimals, maximumFractionDigits: decimals }).format(value);
 
-/** `share`: from 0 to 1. */
-export const percentOf = (share: number): string => numberFormat({ style: 'percent' }).format(share);
-
 /** `40 ms`, `0.4 s`, `12 s`, `3 min`, `2 h`, `5 days`, `25 years`. */
 export function duration(ms: number): string {
   if (ms < 99.5) return words.milliseconds(numberOf(Math.max(1, ms)));

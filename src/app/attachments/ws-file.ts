@@ -121,7 +121,12 @@ export class WsFile extends LitElement {
   }
 
   #button(label: string, file: SpaceFile, run: () => void): TemplateResult {
-    return html`<button type="button" class="button quiet" aria-label="${label} ${file.name}" @click=${run}>
+    return html`<button
+      type="button"
+      class="button quiet"
+      aria-label=${words.actionOn(label, file.name)}
+      @click=${run}
+    >
       ${label}
     </button>`;
   }

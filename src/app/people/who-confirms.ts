@@ -66,7 +66,7 @@ export async function askWhoConfirms(session: SpaceSession): Promise<void> {
           ${people.map(
             ({ deviceId, name }) =>
               html`<option value=${deviceId} ?selected=${directory.isSame(deviceId, person)}>
-                ${name}
+                ${nameOf(name)}
               </option>`,
           )}
         </select>

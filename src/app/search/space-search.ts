@@ -14,6 +14,7 @@ import type { Findings } from './finder.ts';
 import type { FoundMessage, SearchMessage } from './messages.ts';
 import type { Part } from '../documents/search-parts.ts';
 import { readThreads } from '../comments/comments.ts';
+import { nameOf } from '../../ui/names.ts';
 
 export { results } from './results.ts';
 export { styles as resultStyles } from './results.styles.ts';
@@ -108,7 +109,7 @@ export class SpaceSearch {
       all.map(({ author, text }) => ({
         key: id,
         from: 0,
-        text: `${this.#session.writerOf(author).profile.name}: ${text}`,
+        text: `${nameOf(this.#session.writerOf(author).profile.name)}: ${text}`,
       })),
     );
     return [...named, ...content.partsOf(this.#session, documentId), ...comments];

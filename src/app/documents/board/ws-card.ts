@@ -272,7 +272,9 @@ export class WsCard extends LitElement {
         .checked=${live(people.some(one => isSamePerson(one, person, directory)))}
         @change=${(event: Event) => {
           const { checked } = event.currentTarget as HTMLInputElement;
-          editing.apply(assign(id, person, checked, directory));
+          // A namesake's label is in this page's language, so the chosen name is stored.
+          const stored = directory.everyone().find(one => isSamePerson(one, person, directory));
+          editing.apply(assign(id, { ...person, name: stored?.name ?? person.name }, checked, directory));
           this.asksName ||= isMe && checked && isDrawnName(name);
         }}
       />

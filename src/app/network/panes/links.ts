@@ -139,6 +139,11 @@ const styles = css`
     overflow: hidden;
     text-overflow: ellipsis;
   }
+  .words {
+    white-space: normal;
+    overflow-wrap: anywhere;
+    hyphens: auto;
+  }
   .name {
     font-weight: 600;
   }

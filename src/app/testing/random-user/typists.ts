@@ -104,7 +104,9 @@ export function typists(random: SeededRandom, link: number | 'apart'): Scenario 
     if (place === 'next line') return person === 0 ? ' ' : '\n';
     return place === 'same end' ? ' ' : '';
   };
-  const restsAfter = oneOf(random, [1, 2, 3, 4, Infinity, Infinity]);
+  // Identical rivals become one (MERGE4). Those who then type on are writing in one word, so they rest only once they differ.
+  const beginAlike = new Set(sentences.map(([first]) => first?.[0])).size === 1;
+  const restsAfter = oneOf(random, [beginAlike ? 2 : 1, 2, 3, 4, Infinity, Infinity]);
   const spreadMs = place === 'next line' ? 1500 : 100 + (link === 'apart' ? 0 : link / 2);
   const strokes = sentences.map((own, person) =>
     keystrokesOf(

@@ -207,7 +207,10 @@ const booking: Journey = async (tour, openGuest) => {
   await tour.look('rail');
   for (const list of ['What’s new', 'Coming up']) {
     await tour.rail();
-    await tour.press(list);
+    await page
+      .locator('ws-news')
+      .getByRole('button', { name: new RegExp(tour.label(list).source.slice(0, -1)) })
+      .click();
     await tour.lookAndLeave(list);
   }
 };
@@ -293,7 +296,6 @@ for (const { isPseudo, width, tag } of [
             viewport: { width, height: 800 },
             hasTouch: width < 700,
           });
-          context.setDefaultTimeout(20_000); // DEBUG
           if (isPseudo) await servePseudoLanguage(context);
           const tour = new Tour(await context.newPage(), isPseudo);
           tours.push(tour);

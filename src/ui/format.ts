@@ -67,6 +67,12 @@ export function formatDate(at: Date | number, options: Intl.DateTimeFormatOption
 export const formatRange = (fromMs: number, toMs: number, options: Intl.DateTimeFormatOptions): string =>
   dateFormat(options).formatRange(fromMs, toMs);
 
+/** The same without a last word such as the German "Uhr", for a narrow button. */
+export function formatShortRange(fromMs: number, toMs: number, options: Intl.DateTimeFormatOptions): string {
+  const parts = dateFormat(options).formatRangeToParts(fromMs, toMs);
+  return (parts.at(-1)?.type === 'literal' ? parts.slice(0, -1) : parts).map(({ value }) => value).join('');
+}
+
 const relativeFormat = /* @__PURE__ */ cachedIntl(locale => new Intl.RelativeTimeFormat(locale));
 /** `3 hours ago`. */
 export const agoOf = (count: number, unit: Intl.RelativeTimeFormatUnit): string =>

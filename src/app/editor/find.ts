@@ -260,6 +260,8 @@ const look = EditorView.theme({
   '.cm-panels-top': { borderBottom: '1px solid var(--line)' },
   '.cm-find': { padding: '6px 16px', font: '400 14px/20px var(--ui)' },
   '.cm-find > div': { display: 'flex', flexWrap: 'wrap', alignItems: 'center', gap: '4px' },
+  // The page's Read button lies over this corner.
+  '.cm-find > div:first-child': { paddingInlineEnd: '64px' },
   '.cm-find > div + div': { marginTop: '4px' },
   '.cm-find input': {
     flex: '0 1 240px',

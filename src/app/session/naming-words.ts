@@ -1,4 +1,4 @@
-/** What stands beside a person's name. */
+/** Labels that are added to a person's name. */
 import { t } from '../../ui/messages.ts';
 
 export const namingWords = {

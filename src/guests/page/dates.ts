@@ -2,7 +2,7 @@
 import { viewerZone, type TimeSpan } from '../../base/time-span.ts';
 import type { Item } from '../view.ts';
 import { words } from './words.ts';
-import { agoOf, formatRange, formatDate } from '../../ui/format.ts';
+import { agoOf, formatRange, formatShortRange, formatDate } from '../../ui/format.ts';
 import { wholeDay } from '../../ui/wall-dates.ts';
 
 const ownZone = viewerZone();
@@ -28,8 +28,8 @@ function formatted(
     return format(timed);
   }
 }
-const rangeOf = (when: TimeSpan, parts: Parts): string =>
-  formatted(when, parts, options => formatRange(when.startMs, when.endMs - Number(when.isAllDay), options));
+const rangeOf = (when: TimeSpan, parts: Parts, format = formatRange): string =>
+  formatted(when, parts, options => format(when.startMs, when.endMs - Number(when.isAllDay), options));
 
 export function titleOf({ label, when }: Item): string {
   return when ? [label, rangeOf(when, 'whole')].filter(Boolean).join(', ') : label || words().untitled;
@@ -45,7 +45,7 @@ export function hoursOf({ when }: Item): string {
   // A day has at most 25 hours.
   return when.isAllDay && when.endMs - when.startMs <= 25 * 3_600_000
     ? words().allDay
-    : rangeOf(when, 'hours');
+    : rangeOf(when, 'hours', formatShortRange);
 }
 
 export function ageOf(atMs: number): string {

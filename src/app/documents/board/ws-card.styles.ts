@@ -21,7 +21,7 @@ export const styles = css`
   }
   .row {
     display: grid;
-    grid-template-columns: 72px minmax(0, 1fr);
+    grid-template-columns: 92px minmax(0, 1fr);
     align-items: baseline;
     margin-top: 12px;
     font-size: 14px;
@@ -72,7 +72,7 @@ export const styles = css`
   }
   fieldset {
     display: grid;
-    grid-template-columns: 72px 1fr;
+    grid-template-columns: 92px 1fr;
     min-width: 0;
     margin: 12px 0 0;
     padding: 0;

@@ -47,8 +47,8 @@ function sidesOf(letters: readonly Char[]): Side[] {
     ),
   );
   const edits = editsOf(letters);
-  const decision = edits.findLast(edit => deletions.has(edit));
-  // Whoever deletes here after seeing all of it has decided, and is in no round.
+  const decision = edits.findLast(edit => deletions.has(edit) || isUndo(edit));
+  // Whoever deletes or restores here after seeing all of it has decided, and is in no round.
   const round = roundsOf(edits).find(one => decision === undefined || one.includes(decision)) ?? [];
   const authors = new Map<number, { readonly seen: Edit; readonly last: Edit }>();
   for (const edit of round) {

@@ -21,7 +21,7 @@ else {
     expectSeeds(range(2, 20)),
   );
   test('the same holds for seeds that once failed', { tags: 'rest' }, () =>
-    expectSeeds([2272, 2297, 2320, 2395, 2425, 4408, 6310]),
+    expectSeeds([2272, 2297, 2320, 2395, 2425, 4408, 6310, 9004]),
   );
   test.for(range(0, 5))('the same holds for hundred number %i of 500 seeds', { tags: 'slow' }, hundred =>
     expectSeeds(range(1001 + 100 * hundred, 100)),

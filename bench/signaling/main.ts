@@ -13,6 +13,7 @@ import { conclude, rowOf, ROOT, warnWhenBusy, wholeOption, type Target, type Row
 import { freePort, startServer } from '../server.ts';
 import type { Load, Step } from './protocol.ts';
 import { errorMessage } from '../../src/base/errors.ts';
+import { buildCommands } from '../../scripts/build-package.mjs';
 
 const settleMs = 2000;
 const relayedPerSecond = 10_000;
@@ -42,14 +43,20 @@ function readOptions(): Options {
   };
 }
 
-/**
- * The servers as people start them. Ours needs two of its caps raised; all limits per address stay.
- */
+/** Ours needs two of its caps raised; all limits per address stay. */
+const flagsFor = (sockets: number): string[] => [
+  '--host',
+  '127.0.0.1',
+  '--limit',
+  `sockets=${2 * sockets}`,
+  '--limit',
+  `rooms=${sockets}`,
+];
+
+/** The servers as people start them. In a clone, ours also holds the thread that compiles TypeScript. */
 const servers: Readonly<Record<string, (sockets: number) => readonly string[]>> = {
-  peerloom: sockets => [
-    ...['--import', 'tsx', join('signaling-server', 'main.ts')],
-    ...['--host', '127.0.0.1', '--limit', `sockets=${2 * sockets}`, '--limit', `rooms=${sockets}`],
-  ],
+  peerloom: sockets => ['--import', 'tsx', join('signaling-server', 'main.ts'), ...flagsFor(sockets)],
+  'peerloom, packaged': sockets => [join('dist-node', 'peerloom.js'), ...flagsFor(sockets)],
   'y-webrtc': () => [join('bench', 'node_modules', 'y-webrtc', 'bin', 'server.js')],
 };
 
@@ -74,7 +81,7 @@ class Results {
     if (values === undefined && failed === undefined) return undefined;
     // Only our own failure is a wrong result; that the other does not survive is a finding.
     const about = { subject, measure, library, unit: unitOf(measure) };
-    return rowOf(about, values ?? [], failed, library === 'peerloom');
+    return rowOf(about, values ?? [], failed, library !== 'y-webrtc');
   }
 }
 
@@ -120,7 +127,7 @@ async function runOnce(
 ): Promise<void> {
   const port = await freePort();
   const server = await startServer(servers[library]?.(sockets) ?? [], port);
-  const load: Load = { port, library, sockets, seconds };
+  const load: Load = { port, library: library === 'y-webrtc' ? library : 'peerloom', sockets, seconds };
   const honest = new Clients('honest', load);
   let hostile: Clients | undefined;
   try {
@@ -163,7 +170,7 @@ function residentBytes(pid: number): number {
 
 /** As our own server counts them; the other does not count. */
 async function malformedOf(library: string, port: number): Promise<number> {
-  if (library !== 'peerloom') return 0;
+  if (library === 'y-webrtc') return 0;
   const response = await fetch(`http://127.0.0.1:${port}/healthz`);
   const { counters } = (await response.json()) as { counters: Record<string, number> };
   return counters['malformed: not JSON'] ?? 0;
@@ -178,6 +185,7 @@ function targetBelow(name: string, row: Row | undefined, limit: number): Target[
 async function main(): Promise<void> {
   const options = readOptions();
   warnWhenBusy();
+  await buildCommands();
   const say = (line: string): void => {
     process.stderr.write(`${line}\n`);
   };

@@ -19,7 +19,7 @@ function built(changes = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'peerloom-sizes-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   mkdirSync(join(folder, 'assets'));
-  const cached = Object.keys(app).map(url => `{url:"${url}"}`);
+  const cached = [...Object.keys(app), 'assets/catalogue-app-de-1.json'].map(url => `{url:"${url}"}`);
   const files = { ...app, 'sw.js': cached.join(), 'lab-sw.js': '{url:"lab.html"}', ...changes };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   return folder;
@@ -29,6 +29,7 @@ test('a download counts its static imports and Workers, and nothing that loads b
   expect(downloadsOf(built())).toEqual({
     firstPage: ['index.html', 'assets/first.js', 'assets/editor-1.js', 'assets/document-engine-1.js'],
     offlineCopy: ['sw.js', ...Object.keys(app)],
+    catalogues: ['assets/catalogue-app-de-1.json'],
     largestFeature: ['assets/search.js', 'assets/shared.js', 'assets/worker.js'],
     lab: ['lab-sw.js', 'lab.html'],
   });

@@ -13,7 +13,6 @@ export const FEATURES = [
   ['boards and polls', 'app/documents', 'src/app/documents/documents.test.ts'],
   ['booking sheets', 'app/documents', 'src/app/documents/bookings/ws-bookings.test.ts'],
   ['languages', 'app/offline', 'e2e/languages.spec.ts › the browser’s language'],
-  ['complete catalogues', 'app/settings', 'scripts/messages/catalogues.test.ts'],
   ['news', 'app/news', 'src/app/news/news.test.ts'],
   ['search', 'app/search', 'src/app/search/finder.test.ts'],
   ['settings, backup and restore', 'app/settings', 'src/app/settings/ws-storage.test.ts a file that is read in'],

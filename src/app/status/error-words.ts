@@ -7,7 +7,7 @@ import { t } from '../../ui/messages.ts';
 
 function sentenceOf(error: unknown): string {
   if (isImportFailure(error)) return frameWords.unloaded;
-  if (error instanceof Error && error.cause === 'history-awaited')
+  if (error instanceof Error && 'isHistoryAwaited' in error)
     return t(
       'error.historyAwaited',
       'That didn’t work: this device is still waiting for the history, which comes when a device that has it is online.',

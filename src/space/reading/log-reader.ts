@@ -20,6 +20,11 @@ export class UnreadableLog extends Error {
   override readonly name = 'UnreadableLog';
 }
 
+/** The app has its own message for this. */
+class HistoryAwaited extends UnreadableLog {
+  readonly isHistoryAwaited = true;
+}
+
 export interface Placed {
   /** In the order of delivery. */
   readonly place: number;
@@ -40,9 +45,8 @@ export class LogReader {
     await until(driver, () => !isComing(replica) || (driver.replica ?? replica) !== replica);
     if (isComing(replica)) throw unreadable();
     if (replica.verification.type === 'promised')
-      throw new UnreadableLog(
+      throw new HistoryAwaited(
         'this device is still waiting for the history, which comes when a device that has it is online',
-        { cause: 'history-awaited' },
       );
     return new LogReader(replica);
   }

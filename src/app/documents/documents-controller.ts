@@ -209,7 +209,7 @@ export class DocumentsController {
     if (this.view !== undefined && isSame(this.view, view)) return;
     this.view = view;
     const { current, documents, absence } = view;
-    const name = view.name || shelfTitleOf(documents[0] ?? current);
+    const name = view.name || storedTitleOf(documents[0] ?? current);
     this.#recent = this.#recentWith(view);
     if (absence === undefined) this.#readId = current.documentId;
     if (this.#currentId === undefined) whenIdle(() => this.#nameAddress());
@@ -255,7 +255,7 @@ export class DocumentsController {
       const entry = documents.find(one => one.documentId === documentId);
       if (entry === undefined) return [];
       ids.add(documentId);
-      return [{ documentId, title: shelfTitleOf(entry), kind: entry.kind, openedMs }];
+      return [{ documentId, title: storedTitleOf(entry), kind: entry.kind, openedMs }];
     });
   }
 
@@ -400,7 +400,3 @@ function isSame(a: DocumentsView, b: DocumentsView): boolean {
   const rest = (view: DocumentsView): string => JSON.stringify({ ...view, documents: 0, removed: 0 });
   return a.documents === b.documents && a.removed === b.removed && rest(a) === rest(b);
 }
-
-/** The shelf recognises an untitled page by its stored form. */
-const shelfTitleOf = (listed: ListedDocument): string =>
-  listed.kind === 'page' ? storedTitleOf(listed) : listed.shown;

@@ -327,7 +327,8 @@ describe('Share', () => {
 
   test('says why it cannot list the devices for a new link, until it can', { tags: 'rest' }, async () => {
     locks.show({ lock: lockOf([0, 1, 2, 3]) });
-    locks.candidates = () => Promise.reject(new Error('unreadable', { cause: 'history-awaited' }));
+    locks.candidates = () =>
+      Promise.reject(Object.assign(new Error('unreadable'), { isHistoryAwaited: true }));
     open();
     await button('Share').click();
     await page.getByText('Manage links').click();
@@ -340,7 +341,8 @@ describe('Share', () => {
   });
 
   test('says why it cannot turn on reading links', { tags: 'rest' }, async () => {
-    locks.candidates = () => Promise.reject(new Error('unreadable', { cause: 'history-awaited' }));
+    locks.candidates = () =>
+      Promise.reject(Object.assign(new Error('unreadable'), { isHistoryAwaited: true }));
     open();
     await shareReading();
     await button('Turn on reading links').click();

@@ -406,7 +406,7 @@ test('values from before an erasure compete', { tags: 'rest' }, async () => {
 test.for([
   ['‸120‸', '150', 'The fee is 120 / 150 euros.'],
   ['12‸0‸', '5', 'The fee is 120 / 125 euros.'],
-  ['is ‸', 'not ', 'The fee is 120 / not 120 euros.'],
+  ['is ‸', 'not ', 'The fee is not 120 euros.'],
   ['‸ euros‸', '{Delete}', 'The fee is 120 euros. / 120.'],
 ] as const)(
   'a correction at %s follows its moved paragraph',

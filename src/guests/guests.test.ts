@@ -1,5 +1,5 @@
 /** Guest links on whole runtimes in virtual time. The stand-in cipher hides nothing; formats.test.ts has the real one. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { firstPageIdOf, type DocumentId } from '../base/ids.ts';
 import { addBookable, addWish, readBookings, sheetTree } from '../bookings/booking-sheet.ts';
 import { diskOf, mailboxesOf } from '../sim/year/erasures.ts';
@@ -23,6 +23,7 @@ import { Rights } from '../sim/year/rights.ts';
 import { readClosing, readRespondents, setClosed } from '../workspace/model/date-poll.ts';
 import { Directory } from '../workspace/model/people.ts';
 import { trashNode } from '../workspace/model/edits.ts';
+import { LinkMailboxes } from './members/link-mailboxes.ts';
 
 const rest = { tags: 'rest' };
 const roundsMs = 30_000;
@@ -668,4 +669,20 @@ test('unsent ticks survive a reload, until an answer is sent', () =>
     await second.reply(draft.name, draft.replies);
     second.storeDraft({});
     expect((await reload()).restoreDraft()).toEqual({});
+  }));
+
+test('a view is not called published if the document changed while it was on its way', () =>
+  withLink(pollId, async ({ ana, world, pia }) => {
+    const add = (text: string) => valuesOf(ana).transact(({ root }) => void root.set('description', text));
+    const publish = vi.spyOn(LinkMailboxes.prototype, 'publish');
+    publish.mockImplementation(function (this: LinkMailboxes, ...view) {
+      publish.mockRestore();
+      add('Late');
+      return this.publish(...view);
+    });
+    add('Early');
+    await ana.guests.sync();
+    while (!ana.guests.isSettled) await world.sleep(50);
+    await pia.refresh();
+    expect(JSON.stringify(pia.view)).toContain('Late');
   }));

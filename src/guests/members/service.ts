@@ -90,6 +90,8 @@ export class GuestService implements Service {
   readonly #statuses = new Map<string, LinkStatus>();
   /** The documents that have not changed since their guests were reconciled. */
   readonly #reconciled = new Set<DocumentId>();
+  /** The links whose documents have changed since their views were last made, perhaps during the upload. */
+  readonly #outdated = new Set<string>();
   readonly #subscribers = new Set<() => void>();
   readonly #watches: InboxWatches;
   /** The links that take answers, as of the last round. */
@@ -128,11 +130,15 @@ export class GuestService implements Service {
     return liveLinks(this.#catalogue.document, this.#runtime.replica.gate);
   }
   statusOf({ id }: GuestLink): LinkStatus {
-    return this.#statuses.get(id) ?? 'publishing';
+    const status = this.#statuses.get(id) ?? 'publishing';
+    return status === 'published' && this.#outdated.has(id) ? 'publishing' : status;
   }
   /** A view is about to be published. */
   get isSending(): boolean {
-    return this.#mayWrite && this.links.some(({ id }) => this.#statuses.get(id) === 'publishing');
+    return (
+      this.#mayWrite &&
+      this.links.some(link => this.#statuses.has(link.id) && this.statusOf(link) === 'publishing')
+    );
   }
   /** The last round has done all that this device can do. */
   get isSettled(): boolean {
@@ -253,9 +259,7 @@ export class GuestService implements Service {
   }
 
   #outdate(documentId: DocumentId, withinMs = soonMs): void {
-    for (const link of this.links)
-      if (link.documentId === documentId && this.statusOf(link) === 'published')
-        this.#statuses.set(link.id, 'publishing');
+    for (const link of this.links) if (link.documentId === documentId) this.#outdated.add(link.id);
     this.#job.runWithin(withinMs);
     this.#notify();
   }
@@ -397,6 +401,9 @@ export class GuestService implements Service {
     const { curves } = (await this.#load()).tools;
     const directory = await this.#sources.directory();
     this.#reconcile(link.documentId);
+    // From here the round's result counts. Until then, guests still have the older view.
+    if (this.#outdated.delete(link.id) && this.statusOf(link) === 'published')
+      this.#statuses.set(link.id, 'publishing');
     const catalogue = this.#catalogue.document;
     const document = this.#runtime.replica.document(link.documentId);
     const { decisions } = this.#sources;

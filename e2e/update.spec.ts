@@ -112,7 +112,8 @@ test('a new version is offered, comes with consent alone, and leaves the text as
     await expect.poll(() => buildOf(again.page)).toBe(1);
     await again.ready();
     await expect(offered).toHaveCount(0);
-    await again.shows('Before the update. While it waits. In another tab.');
+    // If the new worker was slow to take over, the page reloads once more.
+    await expect(() => again.shows('Before the update. While it waits. In another tab.')).toPass();
     // Consent was given for that tab: this one is not reloaded, and goes on. It is asked again,
     // since what it has not loaded yet is gone.
     await expect(offer).toBeVisible();

@@ -40,7 +40,11 @@ export async function registerServiceWorker(
     await new Promise(resolve => setTimeout(resolve, firstTimeAfterMs));
   }
   // On a full disk this fails, and updates must still be offered.
-  await storeWorkerLanguage({ language: wantedLanguage(), renewPush: words.renewPush }).catch(console.warn);
+  const storing = storeWorkerLanguage({ language: wantedLanguage(), renewPush: words.renewPush }).catch(
+    console.warn,
+  );
+  // The first installation reads it at once.
+  if (serviceWorker.controller === null) await storing;
   const registration = await serviceWorker.register(scriptUrl(`${appRoot}sw.js`));
   const agreed = sessionStorage.getItem(agreedKey);
   sessionStorage.removeItem(agreedKey);

@@ -55,8 +55,7 @@ export const words = {
   notInBackups: t('files.notInBackups', 'Backups don’t hold files, but Export includes them.'),
 
   /** A button's label with its file, for screen readers. */
-  actionOn: (label: string, name: string): string =>
-    t('files.actionOn', '{label} {name}', { label, name }),
+  actionOn: (label: string, name: string): string => t('files.actionOn', '{label} {name}', { label, name }),
   download: t('files.download', 'Download'),
   show: {
     image: t('files.show.image', 'Show'),

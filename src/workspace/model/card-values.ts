@@ -7,7 +7,6 @@ const table = {
     property: 'due',
     type: 'day',
     label: 'Due',
-    noun: 'due date',
     columnNames:
       /^(?:due(?:[ _-]?(?:date|on|by|at))?|deadline|fällig(?: am|keit(?:sdatum)?)?|frist|(?:date d['’])?échéance|date limite|(?:fecha de )?vencimiento|fecha límite|prazo|scadenza|vervaldatum|срок|期限|期日|截止日期)$/i,
   },
@@ -15,7 +14,6 @@ const table = {
     property: 'isDone',
     type: 'flag',
     label: 'Done',
-    noun: 'done mark',
     columnNames:
       /^(?:done|(?:due )?complete|completed(?:[ _](?:at|on|date))?|finished|erledigt|fertig|terminée?|fait|hecho|completad[ao]|concluído|fatto|voltooid|выполнено|完了|已完成)\??$/i,
   },
@@ -23,7 +21,6 @@ const table = {
     property: 'isArchived',
     type: 'flag',
     label: 'Archived',
-    noun: 'archive mark',
     columnNames:
       /^(?:archived|archiviert|archivée?|archivad[ao]|arquivado|archiviat[ao]|gearchiveerd|в архиве|已归档)$/i,
   },

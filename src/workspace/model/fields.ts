@@ -67,14 +67,14 @@ export function columnsOf<Item>(
 }
 
 /**
- * The last-writer-wins values of items and of documents, by stored key, with what people call them.
+ * The last-writer-wins values of items and of documents, by stored key. src/app/merge/words.ts names each.
  * Review offers one that lost to a concurrent write, and What's new reports a change.
  */
-export const registerFields: ReadonlyMap<string, string> = new Map<string, string>([
-  ...cardValues.map(({ key, noun }) => [key, noun] as const),
-  ['when', 'name or time'],
-  ['places', 'number of places'],
-  ['limit', 'limit per person'],
-  ['description', 'description'],
-  ['winner', 'chosen answer'],
+export const registerFields: ReadonlySet<string> = new Set([
+  ...cardValues.map(({ key }) => key),
+  'when',
+  'places',
+  'limit',
+  'description',
+  'winner',
 ]);

@@ -12,12 +12,13 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { createSignalingServer, type SignalingServer } from '../signaling-server/server.ts';
 import { concatBytes } from '../src/base/bytes.ts';
 import { vaultPieceBytesMax } from '../src/base/limits.ts';
 import { encodeLinkFragment } from '../src/base/space-keys.ts';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
+import { Mesh } from '../src/net/webrtc/mesh.ts';
 import { asVisitor } from '../src/space/vault/fetch.ts';
 import { bringUpToDate, drawKey, entryOf } from '../src/space/vault/keeper.ts';
 import { nobody } from '../src/space/vault/room.ts';
@@ -118,6 +119,46 @@ test.concurrent.each([
     expect(kindsIn(dataDir)).toEqual(['whole']);
     expect(await next.fetch(ana.firstKey)).toMatchObject({ refused: undefined });
     expect(next.text).toBe('One. Two. ');
+  },
+);
+
+test.each(['put.written', 'put.kept'])(
+  '[VAULT14] an upload survives a direct link that replaces its relayed one at %s',
+  { tags: 'rest' },
+  async point => {
+    const ana = await laptop();
+    const dataDir = newFolder();
+    const { platform, relay } = ana.network;
+    const heldSignals: (() => void)[] = [];
+    const subscribe = vi.spyOn(Mesh.prototype, 'subscribe');
+    let isHeld = true;
+    const makePeer: typeof platform.makePeer = options => {
+      const peer = platform.makePeer(options);
+      const signal = peer.signal.bind(peer);
+      peer.signal = data => void (isHeld ? heldSignals.push(() => signal(data)) : signal(data));
+      return peer;
+    };
+    closedAfterwards(
+      await ana.startVault(dataDir, undefined, async reached => {
+        if (reached !== point || !isHeld) return;
+        isHeld = false;
+        for (const deliver of heldSignals) deliver();
+        const [host, visitor] = new Set(subscribe.mock.contexts as Mesh[]);
+        subscribe.mockRestore();
+        await vi.waitUntil(() => host!.routeOf(visitor!.self) === 'direct', 30_000);
+      }),
+    );
+    await ana.write(randomBytes(vaultPieceBytesMax).toString('hex'));
+    const network = {
+      ...ana.network,
+      platform: { ...platform, makePeer },
+      relay: { ...relay, patienceMs: 0 },
+    };
+    await bringUpToDate(ana.space, network, never);
+    expect(kindsIn(dataDir)).toEqual(['whole']);
+    const next = await laptop(ana.secret);
+    await next.fetch(ana.firstKey);
+    expect(next.text).toBe(ana.text);
   },
 );
 

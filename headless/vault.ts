@@ -159,6 +159,8 @@ export class Vault {
         if (!isCurrent()) return;
         const answer = request.ok ? await this.#answer(request.value, visitor) : refused('unknown');
         visitor.isWaiting = false;
+        // A link that has replaced the visitor's has the same id (VAULT14).
+        if (visitors.get(linkId) !== visitor) return;
         if (!mesh.send(linkId, 'data', encodeMessage(answer)).ok) mesh.drop(linkId, 'not read');
       });
     };

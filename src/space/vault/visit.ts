@@ -46,6 +46,8 @@ export interface Destination {
   readonly isExpected?: boolean;
 }
 
+type AnswerOf<Type> = Extract<Answer, { type: Type }>;
+
 /** Every method rejects with `VisitFailed`. */
 export class Visit {
   /** The name that the vault has proven. */
@@ -97,7 +99,12 @@ export class Visit {
   async put(file: VaultFile, sealed: Uint8Array): Promise<void> {
     for (let offset = 0; offset < sealed.length; offset += vaultPieceBytesMax) {
       const piece = sealed.subarray(offset, offset + vaultPieceBytesMax);
-      await this.#ask({ type: 'put', file, offset, piece }, 'done');
+      const answer = await this.#askOnce({ type: 'put', file, offset, piece }, 'done');
+      if (answer !== 'rerouted') continue;
+      // The vault abandons an upload with its link, unless that was the last piece.
+      const { files } = await this.list();
+      if (!files.some(({ name }) => name === file.name)) await this.put(file, sealed);
+      return;
     }
   }
 
@@ -108,22 +115,41 @@ export class Visit {
     await this.#ask({ type: 'rekey', key }, 'done');
   }
 
-  async #ask<Type extends Answer['type']>(
+  /** For requests that do no harm when they are repeated. */
+  async #ask<Type extends Answer['type']>(request: Request, type: Type): Promise<AnswerOf<Type>> {
+    const answer = await this.#askOnce(request, type);
+    if (answer !== 'rerouted') return answer;
+    // A vault of 1.2 may still answer, on the new link. That has to fail here, and not pass for a later piece.
+    await this.list();
+    return this.#ask(request, type);
+  }
+
+  /** `rerouted`: a direct link has replaced the relayed one, and the request or its answer is lost (VAULT14). */
+  async #askOnce<Type extends Answer['type']>(
     request: Request,
     type: Type,
-  ): Promise<Extract<Answer, { type: Type }>> {
+  ): Promise<AnswerOf<Type> | 'rerouted'> {
     const { mesh } = this.#room;
-    const bytes = await outcome<Uint8Array>(this.#signal, answeredWithinMs, 'cut', (resolve, fail) => {
-      if (!mesh.send(this.#link, 'data', encodeMessage(request)).ok) fail('cut');
-      return mesh.subscribe(event => {
-        if (event.type === 'message' && event.linkId === this.#link) resolve(event.bytes);
-        else if (event.type === 'link-down' && event.linkId === this.#link) fail('cut');
-      });
-    });
+    const bytes = await outcome<Uint8Array | 'rerouted'>(
+      this.#signal,
+      answeredWithinMs,
+      'cut',
+      (resolve, fail) => {
+        if (!mesh.send(this.#link, 'data', encodeMessage(request)).ok) fail('cut');
+        return mesh.subscribe(event => {
+          if (!('linkId' in event) || event.linkId !== this.#link) return;
+          if (event.type === 'message') resolve(event.bytes);
+          else if (event.type === 'link-down' && event.reason !== 'direct') fail('cut');
+          else if (event.type === 'link-up' && event.replicaId !== this.host) fail('cut');
+          else if (event.type === 'link-up') resolve('rerouted');
+        });
+      },
+    );
+    if (bytes === 'rerouted') return bytes;
     const answer = decodeAnswer(bytes);
     if (answer.ok && answer.value.type === 'refused') throw new VisitFailed(answer.value.reason);
     if (!answer.ok || answer.value.type !== type) throw new VisitFailed('nonsense');
-    return answer.value as Extract<Answer, { type: Type }>;
+    return answer.value as AnswerOf<Type>;
   }
 }
 

@@ -190,9 +190,9 @@ export default defineConfig({
     modulePreload: {
       polyfill: false,
       // Chunks are few and large. To ask for what they import ahead of them takes the page's thread longer than it saves.
-      // The mailbox is the exception: a guest waits for it.
+      // The links and the mailbox are the exception: a guest waits for them, and they download beside the catalogue.
       resolveDependencies: (file, dependencies) =>
-        dependencies.filter(name => name.endsWith('.css') || file.includes('/local-mailbox-')),
+        dependencies.filter(name => name.endsWith('.css') || /\/(links|local-mailbox)-/.test(file)),
     },
     reportCompressedSize: false,
     rolldownOptions: {

@@ -8,8 +8,6 @@ import { load, preload } from './chunks.ts';
 import { importChunk } from '../ui/import-chunk.ts';
 import { loadLanguage } from '../ui/language.ts';
 
-Object.assign(globalThis, { peerloomImport: importChunk });
-
 const root = document.querySelector<HTMLElement>('#app') ?? document.body;
 
 async function main(): Promise<void> {
@@ -19,25 +17,23 @@ async function main(): Promise<void> {
     location.replace(`${appRoot}lab.html#${lab[1] ?? ''}`);
     return;
   }
-  // No chunk that has text may be evaluated before this resolves.
+  // Modules build their tables of text when they are evaluated, so every chunk waits for the language.
   const language = loadLanguage();
+  Object.assign(globalThis, { peerloomImport: (path: string) => language.then(() => importChunk(path)) });
   const arrival = arrive();
   // In the order in which they are needed. A guest's link takes many round trips after its code has
   // loaded, and the mailbox's text has to be checked and stored. The editor loads meanwhile.
   if (arrival.type === 'opening') {
-    // The engine's chunk imports the shell. The page preloads both, so this delays no download.
-    const engine = language.then(load.documentEngine).catch(() => undefined);
+    const engine = load.documentEngine().catch(() => undefined);
     if (arrival.isGuest) {
       const links = load.links().catch(() => undefined);
       // A browser has six connections, so the first request to the mailbox goes before the other chunks.
       await Promise.race([links, arrival.underWay]);
-      await language;
       preload('mailbox', 'packs', 'editor');
       await links;
       await engine;
     }
   }
-  await language;
   const starting = import('./start.ts');
   if (arrival.type === 'opening') preload('editor');
   const { start } = await starting;

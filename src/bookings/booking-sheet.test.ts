@@ -4,7 +4,7 @@ import type { DeviceId, DocumentId } from '../base/ids.ts';
 import { documentOf, syncAll } from '../crdt/document/shared.testing.ts';
 import type { GroupView } from '../replica/group/view.ts';
 import { awaySinceMs } from '../app/documents/bookings/take-over.ts';
-import { decidingWords, nextWords, wishWords, wouldCopyHelp } from '../ui/booking-words.ts';
+import { awaitedOf, decidingWords, wishWords, wouldCopyHelp } from '../ui/booking-words.ts';
 import {
   addBookable,
   addPlaces,
@@ -180,7 +180,7 @@ const wish = {
 test('a wish says what is true of it: asked, confirmed by how many, taken by whom, certain when who comes', () => {
   const words = (
     ...[state, view, owner]: [Parameters<typeof wishWords>[1], GroupView | undefined, string?]
-  ) => wishWords(wish, state, view, { agreed: 2, owner, next: nextWords(view, nameOf) }).words;
+  ) => wishWords(wish, state, view, { agreed: 2, owner, awaited: awaitedOf(view, nameOf) }).words;
   expect(words(undefined, three(3))).toBe('Requesting…');
   expect(words({ type: 'confirmed', place: 1 }, three(3))).toBe('Confirmed');
   expect(words({ type: 'taken' }, three(3), 'Bo')).toBe('Taken by Bo');
@@ -201,12 +201,16 @@ test('a wish says what is true of it: asked, confirmed by how many, taken by who
 test('who has to come is called by name, and only as many as are needed', () => {
   const next = (majority: number, ...away: readonly number[]) => {
     const voters = [member(1, true, true), ...away.map(n => member(n, false))];
-    return nextWords({ ...three(1), voters, majority }, nameOf);
+    const view = { ...three(1), voters, majority };
+    const told = { agreed: 0, owner: undefined, heldUntil: 'noon', awaited: awaitedOf(view, nameOf) };
+    const { words } = wishWords({ ...wish, isHeld: true }, { type: 'reserved', place: 1 }, view, told);
+    return words.replace('Held until noon. You can confirm it when ', '');
   };
-  expect(next(2, 2)).toBe('Bo');
-  expect(next(3, 2, 3)).toBe('Bo and Cleo');
-  expect(next(2, 2, 2)).toBe('Bo');
-  expect(next(3, 2, 3, 4)).toBe('2 of Bo, Cleo and Someone');
+  expect(next(2, 2)).toBe('Bo is online');
+  expect(next(3, 2, 3)).toBe('Bo and Cleo are online');
+  expect(next(2, 2, 3)).toBe('Bo or Cleo is online');
+  expect(next(2, 2, 2)).toBe('Bo is online');
+  expect(next(3, 2, 3, 4)).toBe('2 of Bo, Cleo and Someone are online');
 });
 
 test('those who decide are away since the one was met who would do', () => {
@@ -230,8 +234,8 @@ test('what is held says until when, and is confirmed or let go; after its time i
     words: 'Held until 14:05:30',
     actions: ['confirm', 'let-go'],
   });
-  expect(wishWords(held, reserved, three(1), { ...told, next: 'Bo’s device' }).words).toBe(
-    'Held until 14:05:30. You can confirm it when Bo’s device is online',
+  expect(wishWords(held, reserved, three(1), told).words).toBe(
+    'Held until 14:05:30. You can confirm it when Someone is online',
   );
   expect(wishWords({ ...held, isWanted: true }, reserved, three(3), told).words).toBe('Requesting…');
   expect(wishWords({ ...held, isWithdrawn: true }, reserved, three(3), told).words).toBe('Cancelling…');
@@ -247,6 +251,8 @@ test('it says who decides, and what there is no spare for', () => {
     return `${sentence} ${detail}`;
   };
   expect(words(three(3))).toBe('You, Bo and Cleo confirm bookings together. Any one of them can be offline.');
+  const twice = { ...three(3), voters: [member(1, true, true), member(2), member(2)] };
+  expect(words(twice)).toContain('You and Bo confirm bookings on 3 devices.');
   expect(words(three(2))).toContain('Cleo is offline now.');
   expect(words(three(1))).toBe(
     'Bo and Cleo are offline, so new bookings wait. They’re confirmed when one of them is back.',

@@ -40,7 +40,7 @@ export function wishWords(
     heldUntil = '',
     hasRoom = true,
     isNumbered = true,
-    next = nextWords(group, () => undefined),
+    awaited = awaitedOf(group, () => undefined),
   }: {
     readonly agreed: number;
     readonly owner: string | undefined;
@@ -49,9 +49,10 @@ export function wishWords(
     readonly heldUntil?: string;
     readonly hasRoom?: boolean;
     readonly isNumbered?: boolean;
-    readonly next?: string;
+    readonly awaited?: Awaited;
   },
 ): WishWords {
+  const { who, names, needed } = awaited;
   if (state !== undefined && isDecided(state) && !isWithdrawn && 'place' in state) {
     const which = place === 0 && isNumbered ? `${seatNumber(state.place)} ` : '';
     return {
@@ -94,10 +95,11 @@ export function wishWords(
         which +
         (group?.decides === true
           ? t('booking.held', 'Held until {heldUntil}', { heldUntil })
-          : t('booking.heldWaiting', 'Held until {heldUntil}. You can confirm it when {next} is online', {
-              heldUntil,
-              next,
-            })),
+          : t(
+              'booking.heldWaiting',
+              'Held until {heldUntil}. {who, select, founder {You can confirm it when the person who started this space is online} unknown {You can confirm it when whoever confirms bookings is online} some {You can confirm it when {needed} of {names} are online} all {You can confirm it when {names} are online} other {You can confirm it when {names} is online}}',
+              { heldUntil, who, names, needed },
+            )),
       actions: ['confirm', 'let-go'],
     };
   }
@@ -108,7 +110,11 @@ export function wishWords(
         ? t('booking.cancelled', 'Cancelled')
         : isAsked
           ? t('booking.cancelling', 'Cancelling…')
-          : t('booking.cancellingWaiting', 'Cancelling. Waiting for {next}', { next });
+          : t(
+              'booking.cancellingWaiting',
+              'Cancelling. {who, select, founder {Waiting for the person who started this space} unknown {Waiting for whoever confirms bookings} some {Waiting for {needed} of {names}} other {Waiting for {names}}}',
+              { who, names, needed },
+            );
     return { tone: 'calm', words, actions: [] };
   }
   if (state === undefined && !hasRoom)
@@ -127,7 +133,11 @@ export function wishWords(
   }
   const words = isAsked
     ? t('booking.requesting', 'Requesting…')
-    : t('booking.requestedWaiting', 'Requested. Waiting for {next}', { next });
+    : t(
+        'booking.requestedWaiting',
+        'Requested. {who, select, founder {Waiting for the person who started this space} unknown {Waiting for whoever confirms bookings} some {Waiting for {needed} of {names}} other {Waiting for {names}}}',
+        { who, names, needed },
+      );
   return { tone: 'waiting', words, actions: ['withdraw'] };
 }
 
@@ -146,23 +156,29 @@ const canDecide = (group: GroupView | undefined): boolean =>
     group.voters.length > 0 &&
     group.reachable >= group.majority);
 
-/** Who has to come online for a decision: `Ana`, `Ana or Bo`. `founder`: who started the space. */
-export function nextWords(
+/** Who has to come online for a decision: `one`, `all` or `some` of `names`, or someone whose name is not known. */
+export interface Awaited {
+  readonly who: 'one' | 'all' | 'some' | 'founder' | 'unknown';
+  readonly names: string;
+  readonly needed: number;
+}
+
+/** `founder`: the name of whoever started the space. */
+export function awaitedOf(
   group: GroupView | undefined,
   nameOfDevice: (deviceId: DeviceId) => string | undefined,
-  founder = t('booking.next.founder', 'the person who started this space'),
-): string {
-  if (group === undefined || group.state === 'none') return founder;
+  founder?: string,
+): Awaited {
+  if (group === undefined || group.state === 'none')
+    return { who: founder === undefined ? 'founder' : 'one', names: founder ?? '', needed: 1 };
   const missing = group.voters.filter(({ isReachable }) => !isReachable);
-  const needed = group.majority - group.reachable;
-  if (missing.length === 0 || needed <= 0) return t('booking.next.unknown', 'whoever confirms bookings');
   const owners = [
     ...new Set(missing.map(({ deviceId }) => nameOf((deviceId && nameOfDevice(deviceId)) ?? ''))),
   ];
-  if (needed >= owners.length) return wholeListOf(owners);
-  return needed > 1
-    ? t('booking.next.some', '{needed} of {names}', { needed, names: wholeListOf(owners) })
-    : wholeListOf(owners, 'or');
+  const needed = Math.min(group.majority - group.reachable, owners.length);
+  if (needed <= 0) return { who: 'unknown', names: '', needed: 1 };
+  if (needed === 1) return { who: 'one', names: wholeListOf(owners, 'or'), needed };
+  return { who: needed === owners.length ? 'all' : 'some', names: wholeListOf(owners), needed };
 }
 
 /**
@@ -214,9 +230,7 @@ export function decidingWords(
   if (state === 'none' || state === 'waiting' || voters.length === 0 || protection === undefined)
     return {
       tone: 'waiting',
-      sentence: t('booking.notStarted', 'New bookings are confirmed when {next} next opens Peerloom.', {
-        next: nextWords(group, nameOfDevice, founder),
-      }),
+      sentence: notStartedSentence(awaitedOf(group, nameOfDevice, founder)),
       detail: '',
     };
   const missing = voters.filter(({ isReachable }) => !isReachable).map(({ deviceId }) => name(deviceId));
@@ -225,19 +239,9 @@ export function decidingWords(
     missing.length === 0
       ? ''
       : ` ${t('booking.offlineNow', '{count, plural, one {{names} is offline now.} other {{names} are offline now.}}', { count: missing.length, names: wholeListOf(missing) })}`;
-  const names = voters
-    .toSorted((a, b) => Number(b.isSelf) - Number(a.isSelf))
-    .map(({ deviceId, isSelf }) => (isSelf ? t('booking.you', 'You') : name(deviceId)));
-  const people = [...new Set(names)];
-  // One person can have several votes.
-  const together =
-    people.length < names.length
-      ? t(
-          'booking.onDevices',
-          '{count, plural, one {{names} confirms bookings on {devices} devices.} other {{names} confirm bookings on {devices} devices.}}',
-          { count: people.length, names: wholeListOf(people), devices: names.length },
-        )
-      : t('booking.together', '{names} confirm bookings together.', { names: wholeListOf(people) });
+  const others = new Set(voters.filter(({ isSelf }) => !isSelf).map(({ deviceId }) => name(deviceId)));
+  const isVoter = voters.some(({ isSelf }) => isSelf);
+  const together = togetherSentence([...others], isVoter, voters.length);
   switch (protection.type) {
     case 'alone': {
       const [only] = voters;
@@ -275,6 +279,38 @@ export function decidingWords(
       return { tone: 'safe', sentence: together, detail: spare + offline };
     }
   }
+}
+
+const notStartedSentence = ({ who, names, needed }: Awaited): string =>
+  t(
+    'booking.notStarted',
+    '{who, select, founder {New bookings are confirmed when the person who started this space next opens Peerloom.} unknown {New bookings are confirmed when whoever confirms bookings next opens Peerloom.} some {New bookings are confirmed when {needed} of {names} next open Peerloom.} all {New bookings are confirmed when {names} next open Peerloom.} other {New bookings are confirmed when {names} next opens Peerloom.}}',
+    { who, names, needed },
+  );
+
+/** One person can have several of the `devices`. */
+function togetherSentence(others: readonly string[], isVoter: boolean, devices: number): string {
+  const count = others.length;
+  const names = wholeListOf(others);
+  if (isVoter)
+    return count + 1 < devices
+      ? t(
+          'booking.onDevicesWithYou',
+          '{count, plural, =0 {You confirm bookings on {devices} devices.} one {You and {names} confirm bookings on {devices} devices.} other {You, {names} confirm bookings on {devices} devices.}}',
+          { count, names, devices },
+        )
+      : t(
+          'booking.togetherWithYou',
+          '{count, plural, one {You and {names} confirm bookings together.} other {You, {names} confirm bookings together.}}',
+          { count, names },
+        );
+  return count < devices
+    ? t(
+        'booking.onDevices',
+        '{count, plural, one {{names} confirms bookings on {devices} devices.} other {{names} confirm bookings on {devices} devices.}}',
+        { count, names, devices },
+      )
+    : t('booking.together', '{names} confirm bookings together.', { names });
 }
 
 /** `needed`: so many of the missing ones have to come. */

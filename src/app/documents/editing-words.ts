@@ -1,6 +1,7 @@
 /** What boards, polls and sheets say about renaming, deleting and undoing. */
 import type { Question } from '../../ui/ask.ts';
 import { type Verb } from './kind.ts';
+import { listOf } from '../../ui/format.ts';
 import { t } from '../../ui/messages.ts';
 import { nameOf } from '../../ui/names.ts';
 import { recordedTitle } from './dates/local-dates.ts';
@@ -17,7 +18,6 @@ export const words = {
       'That wasn’t entered. It has changed meanwhile, or there is no room for more guests.',
     ),
   },
-  you: t('editing.you', 'you'),
   edit: t('editing.edit', 'Edit'),
   affected: (names: string, count: number, verb: Verb) =>
     verb === 'booked'
@@ -53,11 +53,22 @@ export const words = {
     yes: t('editing.delete.yes', 'Delete it'),
   }),
 
-  trace: (names: string, verb: Verb, former: string) =>
+  trace: (others: readonly string[], verb: Verb, former: string) =>
     t(
       'editing.trace',
       '{isBooked, select, true {This was “{former}” when {names} booked it.} other {This was “{former}” when {names} voted for it.}}',
-      { isBooked: verb === 'booked', former: recordedTitle(former), names },
+      { isBooked: verb === 'booked', former: recordedTitle(former), names: listOf(others) },
+    ),
+  traceWithYou: (others: readonly string[], verb: Verb, former: string) =>
+    t(
+      'editing.traceWithYou',
+      '{isBooked, select, true {{count, plural, =0 {This was “{former}” when you booked it.} one {This was “{former}” when you and {names} booked it.} other {This was “{former}” when you, {names} booked it.}}} other {{count, plural, =0 {This was “{former}” when you voted for it.} one {This was “{former}” when you and {names} voted for it.} other {This was “{former}” when you, {names} voted for it.}}}}',
+      {
+        isBooked: verb === 'booked',
+        former: recordedTitle(former),
+        count: others.length,
+        names: listOf(others),
+      },
     ),
 
   justDeleted: (title: string): string =>

@@ -3,7 +3,6 @@ import type { DeviceId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
-import { listOf } from '../../ui/format.ts';
 import { cleanTitle } from '../../base/values.ts';
 import type { Directory } from '../../workspace/model/people.ts';
 import { words } from './editing-words.ts';
@@ -26,22 +25,21 @@ export function tracesOf(
 ): readonly string[] {
   if (parties.length === 0) return [];
   const titles = document.map('agreed').map(subjectOf(node));
-  const names = new Map<string, Set<string>>();
+  const byTitle = new Map<string, { others: Set<string>; hasSelf: boolean }>();
   for (const { id, deviceId, name } of parties) {
     const former = cleanTitle(titles.get(id));
     if (former === '' || former === title) continue;
-    names.set(
-      former,
-      (names.get(former) ?? new Set()).add(directory.isSame(deviceId, self) ? words.you : nameOf(name)),
-    );
+    const people = byTitle.get(former) ?? { others: new Set(), hasSelf: false };
+    byTitle.set(former, people);
+    if (directory.isSame(deviceId, self)) people.hasSelf = true;
+    else people.others.add(nameOf(name));
   }
-  if (names.size === 0) return [];
+  if (byTitle.size === 0) return [];
   const { value: renamed, write } = document.map('renamed').register(subjectOf(node));
   const [to, by] = Array.isArray(renamed) ? (renamed as readonly Value[]) : [];
   const renamer = to === title ? directory.authorOf(write, by) : '';
-  return [...names].map(([former, those]) =>
-    [words.trace(listOf([...those]), verb, former), renamer && words.renamedBy(renamer)]
-      .filter(Boolean)
-      .join(' '),
-  );
+  return [...byTitle].map(([former, { others, hasSelf }]) => {
+    const trace = (hasSelf ? words.traceWithYou : words.trace)([...others], verb, former);
+    return renamer ? `${trace} ${words.renamedBy(renamer)}` : trace;
+  });
 }

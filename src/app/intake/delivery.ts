@@ -46,6 +46,7 @@ import type { FromWorker, ToWorker } from './messages.ts';
 import { pageTitle } from './page-title.ts';
 import { tablePage } from '../documents/table-page.ts';
 import { pageLengthMax } from '../documents/markdown-files.ts';
+import { labels } from './label-words.ts';
 import { listWords } from '../documents/list-words.ts';
 
 /** An open document that takes lists. */
@@ -201,6 +202,7 @@ export class Delivery {
         files,
         asList: into !== undefined,
         attaches: session.files !== undefined,
+        labels,
       });
       all = opened.type === 'opened' ? opened.count : 0;
       for (const folder of opened.type === 'opened' ? opened.folders : [])
@@ -344,7 +346,7 @@ export class Delivery {
       }
       if (piece.isFile === true) {
         const address = await this.#attach(piece.source);
-        parts.push(address === undefined ? piece.instead : `[${piece.words || 'File'}](${address})`);
+        parts.push(address === undefined ? piece.instead : `[${piece.words || labels.file}](${address})`);
         continue;
       }
       const addresses = await this.#picture(piece);

@@ -22,6 +22,7 @@ async function hear(message: ToWorker): Promise<void> {
       parcel = new Parcel({
         asList: message.asList,
         attaches: message.attaches,
+        labels: message.labels,
         progress: (done, all) => say({ type: 'read', done, all }),
         ask: (path, readings) => {
           say({ type: 'unsure', path, readings });

@@ -2,6 +2,7 @@
 import type { FromFile } from '../clipboard/formatted.ts';
 import type { Brought, IncomingDocument, IncomingFolder, LeftOut, Reason } from '../documents/incoming.ts';
 import type { Reading } from '../documents/incoming.ts';
+import type { Labels } from './label-words.ts';
 
 export type ToWorker =
   | {
@@ -9,6 +10,7 @@ export type ToWorker =
       readonly files: readonly Brought[];
       readonly asList: boolean;
       readonly attaches: boolean;
+      readonly labels: Labels;
     }
   | { readonly type: 'encoding'; readonly encoding: string | undefined }
   | { readonly type: 'markdown'; readonly page: FromFile | undefined }

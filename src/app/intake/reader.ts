@@ -12,6 +12,7 @@ import { headerRowMax } from '../documents/table-layout.ts';
 import type { ParsedRows } from '../documents/table-rows.ts';
 import { textBytesMax, type Contents, type Readable } from './contents.ts';
 import { isKanban, readKanban } from './formats/kanban.ts';
+import type { Labels } from './label-words.ts';
 import { isTrello, readTrello } from './formats/trello.ts';
 import { Refusal, bytesOf, loaded } from './member.ts';
 import { kindOfContent } from './signatures.ts';
@@ -21,6 +22,7 @@ import { namedEncoding, readWebPage, type ReadHtml } from './web-page.ts';
 export interface ReaderOptions {
   readonly ask: AskEncoding;
   readonly readHtml: ReadHtml;
+  readonly labels: Labels;
   /** All of it is added to a board, a poll or a sheet: each line of a text is an item. */
   readonly asList?: boolean;
 }
@@ -128,7 +130,7 @@ export class Reader {
     if (!/^\s*[{[]/.test(text)) throw new Refusal('foreign-data');
     const json = valuesOf(JSON.parse(text));
     if (isTrello(json)) {
-      const { flaws, ...board } = readTrello(json);
+      const { flaws, ...board } = readTrello(json, this.#options.labels);
       return [{ ...withFlaws(header, flaws), ...board }];
     }
     const exported = readExported(json);

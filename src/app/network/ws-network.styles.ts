@@ -103,7 +103,7 @@ export const styles = css`
     height: 24px;
   }
   .clocks th {
-    max-width: 9ch;
+    max-width: 14ch;
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;

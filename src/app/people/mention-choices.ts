@@ -1,5 +1,6 @@
 /** The people that `@` suggests. */
 import { handleOf } from '../../ui/mentions.ts';
+import { nameOf } from '../../ui/names.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { directoryOf } from './directory.ts';
 import { words } from './mention-words.ts';
@@ -28,7 +29,7 @@ export function peopleToMention(session: SpaceSession, typed: string): MentionCh
       (a, b) => Number(a.deviceId === self) - Number(b.deviceId === self) || a.name.localeCompare(b.name),
     )
     .map(person => ({
-      label: handleOf(person, all),
+      label: nameOf(handleOf(person, all)),
       handle: handleOf(person, all),
       hint: person.deviceId === self ? words.you : here.includes(person.deviceId) ? words.online : '',
     }))

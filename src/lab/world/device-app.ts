@@ -19,7 +19,7 @@ import {
   withdrawWish,
   type Wish,
 } from '../../bookings/booking-sheet.ts';
-import { nextWords, wishWords } from '../../ui/booking-words.ts';
+import { awaitedOf, wishWords } from '../../ui/booking-words.ts';
 import { DecidedWishes } from '../../bookings/decided-wishes.ts';
 import { isAmong, WishDesk } from '../../bookings/wish-desk.ts';
 import type { Booking } from '../../experiment/recording.ts';
@@ -251,7 +251,7 @@ export class DeviceApp {
     const wishes = this.#wishes();
     if (wishes.length === 0) return new Map();
     const view = group?.view();
-    const next = nextWords(view, deviceId => {
+    const awaited = awaitedOf(view, deviceId => {
       const device = this.#cast.ofDevice(deviceId);
       return device === undefined ? undefined : this.#cast.nameOf(device);
     });
@@ -262,7 +262,7 @@ export class DeviceApp {
         const { words } = wishWords(wish, state, view, {
           agreed: this.#decided.agreed(wish.name),
           owner,
-          next,
+          awaited,
         });
         return [wish.name, { place: title, state: shownState(wish, state?.type), words }];
       }),

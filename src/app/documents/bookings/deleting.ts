@@ -17,12 +17,9 @@ const shownMax = 5;
 /** `confirmed`: the names of its confirmed wishes. */
 function bookedSentence(confirmed: readonly string[], wishes: Wishes): string {
   const others = confirmed.filter(name => !wishes.isMine(name));
-  if (others.length === 0) return words.deleting.youBooked;
   const names = [...new Set(others.map(name => wishes.whoOf(name) ?? ''))].map(nameOf);
-  if (others.length < confirmed.length) names.unshift(words.deleting.you);
-  return words.deleting.booked(
-    names.length > 4 ? [...names.slice(0, 3), words.deleting.more(names.length - 3)] : names,
-  );
+  const shown = names.length > 4 ? [...names.slice(0, 3), words.deleting.more(names.length - 3)] : names;
+  return others.length < confirmed.length ? words.deleting.youBooked(shown) : words.deleting.booked(shown);
 }
 
 /** What is deleted and booked, until those who booked it have put that away. */

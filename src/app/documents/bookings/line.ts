@@ -3,7 +3,7 @@ import type { DeviceId } from '../../../base/ids.ts';
 import { forecastOf, undecided } from '../../../bookings/forecast.ts';
 import type { GroupView } from '../../../replica/group/view.ts';
 import type { GroupSession } from '../../session/group-session.ts';
-import { wishWords, type WishWords } from '../../../ui/booking-words.ts';
+import { wishWords, type Awaited, type WishWords } from '../../../ui/booking-words.ts';
 import {
   confirmedOf,
   deviceOf,
@@ -136,12 +136,11 @@ export class Wishes {
     return undefined;
   }
 
-  /** `next`: who has to come for a decision. */
   lineOf(
     bookable: Bookable,
     group: GroupSession | undefined,
     view: GroupView | undefined,
-    next: string,
+    awaited: Awaited,
     holdersOf: (tickets: readonly string[]) => string,
   ): Line {
     const held: string[] = [];
@@ -191,7 +190,7 @@ export class Wishes {
                     place === 0)),
             ),
         )
-        .flatMap(wish => this.#wordsOf(wish, group, view, next, holders)),
+        .flatMap(wish => this.#wordsOf(wish, group, view, awaited, holders)),
       others: [...(group?.tracesOf(all) ?? []), ...this.#othersOf(all, bookable, group, view)],
     };
   }
@@ -236,7 +235,7 @@ export class Wishes {
     wish: Wish,
     group: GroupSession | undefined,
     view: GroupView | undefined,
-    next: string,
+    awaited: Awaited,
     holders: string | undefined,
   ): OwnWish[] {
     const { name, place, resource } = wish;
@@ -255,7 +254,7 @@ export class Wishes {
     // Nobody confirms the hold of a part by hand.
     const asked = wish.parts.length > 0 ? { ...wish, isWanted: true } : wish;
     const status = wishWords(asked, isGone ? { type: 'expired' } : decided, view, {
-      next,
+      awaited,
       holders,
       isNumbered: this.#bookables.get(resource)?.kind === 'seats',
       agreed: group?.agreed(name) ?? 0,

@@ -294,9 +294,13 @@ export const words = {
     restoreOne: (title: string): string => t('bookings.deleting.restoreOne', 'Restore {title}', { title }),
     dismiss: t('bookings.deleting.dismiss', 'Dismiss'),
     dismissOne: (title: string): string => t('bookings.deleting.dismissOne', 'Dismiss: {title}', { title }),
-    you: t('bookings.deleting.you', 'You'),
     more: (count: number): string => t('bookings.deleting.more', '{count} more', { count }),
-    youBooked: t('bookings.deleting.youBooked', 'You have booked it.'),
+    youBooked: (others: readonly string[]) =>
+      t(
+        'bookings.deleting.youBooked',
+        '{count, plural, =0 {You have booked it.} one {You and {names} have booked it.} other {You, {names} have booked it.}}',
+        { count: others.length, names: wholeListOf(others) },
+      ),
     booked: (names: readonly string[]) =>
       t(
         'bookings.deleting.booked',

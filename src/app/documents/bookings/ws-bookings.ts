@@ -21,7 +21,7 @@ import { noPlaceList, refusedGuests, type Miss } from './no-place.ts';
 import { holdersOf, joinButton, joinItems, waitersOf, type Standing } from './people-of-line.ts';
 import { notesOn, withReply } from './sign-up.ts';
 import { conflictsOf } from './take-over.ts';
-import { nextWords, noRoomWords, type WishWords } from '../../../ui/booking-words.ts';
+import { awaitedOf, noRoomWords, type WishWords } from '../../../ui/booking-words.ts';
 import { conflictsIn } from '../../../bookings/conflicts.ts';
 import { GroupController } from './group-controller.ts';
 import {
@@ -373,11 +373,15 @@ export class WsBookings extends DocumentScreen {
     const conflicts = conflictsIn(document, documentId, view?.conflicts ?? [], resource =>
       group.owners(resource),
     );
-    const next = nextWords(view, deviceId => nameOfDevice(this.session, deviceId), founderName(this.session));
+    const awaited = awaitedOf(
+      view,
+      deviceId => nameOfDevice(this.session, deviceId),
+      founderName(this.session),
+    );
     const { limit, left, over, waiting } = allowanceOf(document, documentId, this.#sheet, group, this.viewer);
     const hasForecast = view?.decides !== true && this.session.hasAllRequests?.(documentId) === true;
     const lineOf = (bookable: Bookable): Line => {
-      const line = this.#wishes.lineOf(bookable, group, view, next, held =>
+      const line = this.#wishes.lineOf(bookable, group, view, awaited, held =>
         holdersOfTickets(this.session, held),
       );
       return hasForecast

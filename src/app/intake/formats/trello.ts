@@ -4,6 +4,7 @@ import type { BoardContent, Flaw, IncomingCard } from '../../documents/incoming.
 import { listOf, textOf, textsOf, valuesOf, type Values } from '../../documents/json-values.ts';
 import { literal } from '../../../workspace/export/literal.ts';
 import { safeHref } from '../../../workspace/export/safe-href.ts';
+import type { Labels } from '../label-words.ts';
 
 export const isTrello = (json: Values): boolean =>
   Array.isArray(json.lists) && Array.isArray(json.cards) && json.peerloom === undefined;
@@ -29,9 +30,9 @@ function dayOf(instant: unknown): string | undefined {
   return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 }
 
-const checklistOf = ({ name, checkItems }: Values): string =>
+const checklistOf = ({ name, checkItems }: Values, unnamed: string): string =>
   [
-    `**${literal(textOf(name)) || 'Checklist'}**\n`,
+    `**${literal(textOf(name)) || unnamed}**\n`,
     ...inOrder(checkItems).map(item => `- [${item.state === 'complete' ? 'x' : ' '}] ${textOf(item.name)}`),
   ].join('\n');
 
@@ -49,7 +50,10 @@ function fieldOf({ idCustomField, idValue, value }: Values, fields: Map<unknown,
   return text === undefined ? '' : literal(`${textOf(field.name)}: ${text}`);
 }
 
-export function readTrello(board: Values): { title: string; content: BoardContent; flaws: Flaw[] } {
+export function readTrello(
+  board: Values,
+  words: Labels,
+): { title: string; content: BoardContent; flaws: Flaw[] } {
   const members = groupedBy(objectsIn(board.members), ({ id }) => id);
   const labels = groupedBy(objectsIn(board.labels), ({ id }) => id);
   const fields = groupedBy(objectsIn(board.customFields), ({ id }) => id);
@@ -65,9 +69,11 @@ export function readTrello(board: Values): { title: string; content: BoardConten
       : listOf(card.idLabels).flatMap(id => labels.get(id) ?? []);
     const note = [
       textOf(card.desc).trim(),
-      start === undefined ? '' : `Start: ${start}`,
+      start === undefined ? '' : `${words.start} ${start}`,
       ...objectsIn(card.customFieldItems).map(item => fieldOf(item, fields)),
-      ...(checklists.get(card.id) ?? inOrder(card.checklists)).map(checklistOf),
+      ...(checklists.get(card.id) ?? inOrder(card.checklists)).map(list =>
+        checklistOf(list, words.checklist),
+      ),
       ...objectsIn(card.attachments).map(linkOf),
     ];
     return {
@@ -76,7 +82,7 @@ export function readTrello(board: Values): { title: string; content: BoardConten
       // A label may be only a colour.
       tags: [
         ...own.map(({ name, color }) => textOf(name) || textOf(color)),
-        card.dueComplete === true ? 'done' : '',
+        card.dueComplete === true ? words.done : '',
       ].filter(Boolean),
       people: listOf(card.idMembers)
         .flatMap(id => members.get(id) ?? [])
@@ -97,7 +103,7 @@ export function readTrello(board: Values): { title: string; content: BoardConten
   const cards = groupedBy(all, ({ idList }) => idList);
   const lists = inOrder(board.lists).filter(({ id, closed }) => closed !== true || cards.has(id));
   for (const id of cards.keys())
-    if (!lists.some(list => list.id === id)) lists.push({ id, name: 'Other cards' });
+    if (!lists.some(list => list.id === id)) lists.push({ id, name: words.otherCards });
   const columns = lists.map(({ id, name, closed }) => ({
     title: textOf(name),
     cards: (cards.get(id) ?? []).map(card => cardOf(card, closed === true)),

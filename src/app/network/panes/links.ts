@@ -136,10 +136,6 @@ const styles = css`
   .name,
   .words {
     display: block;
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
-  .words {
     white-space: normal;
     overflow-wrap: anywhere;
     hyphens: auto;

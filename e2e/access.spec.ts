@@ -136,7 +136,7 @@ test('[LOCK20] the founder is told of an offer, stops confirming once it is acce
   await askToRemove(bo.writer, 'Ana');
   await button(bo.writer, 'Take over this space…').click();
   await pressAndFollow(bo.writer, 'Ask the others to agree');
-  await expect(notice(ana.writer)).toContainText('Bo continued without this device');
+  await expect(notice(ana.writer)).toContainText('Bo asked the others to replace you as admin');
   await ana.book('Monday');
   await expect(ana.wish('Monday')).toHaveText(/^Confirmed/);
   await bo.book('Monday');

@@ -207,7 +207,7 @@ test('seats and tickets, by keyboard, on a phone as well @slow', async ({ browse
   await expect(bo.page.getByRole('button', { name: 'Seat 3, Ana’s' })).toBeVisible();
   for (let n = 1; n <= 2; n++) {
     await bo.page.getByRole('button', { name: 'Sign up: Raffle' }).tap();
-    await expect(bo.wish('Raffle').filter({ hasText: `No. ${String(n)}. Confirmed` })).toHaveCount(1);
+    await expect(bo.wish('Raffle').filter({ hasText: /^Confirmed/ })).toHaveCount(n);
   }
   await expect(page.getByRole('button', { name: 'Sign up: Raffle' })).toBeDisabled();
   const width = await bo.page.evaluate(() => document.documentElement.scrollWidth);

@@ -4,7 +4,7 @@ import { Booker } from './booking.ts';
 import { button, invitationOf, main, makeLink, memberOf12, phone } from './guest-screens.ts';
 import { expect, test } from './test.ts';
 import { Writer } from './writer.ts';
-import { inGerman } from './pseudo-language.ts';
+import { inLanguage } from './language-tour/pseudo-language.ts';
 
 test('the browser’s language is the only one loaded, and works offline', async ({ browser, server }) => {
   const context = await browser.newContext({ locale: 'de-AT', serviceWorkers: 'allow' });
@@ -64,10 +64,10 @@ test('a German tab, an American one and one of 1.2.0 add the same date, and get 
   const uta = await Writer.open(await contextIn('de-DE'), link, 'Uta');
   const apart = [ana.writer, old.writer];
   await expect(button(old.page, 'Dates…')).toBeVisible();
-  await expect(button(uta.page, inGerman('Dates…'))).toBeVisible();
+  await expect(button(uta.page, inLanguage('de', 'Dates…'))).toBeVisible();
   for (const writer of apart) await writer.switchNetwork(false);
   for (const { page } of apart) await addDate(page);
-  await addDate(uta.page, inGerman);
+  await addDate(uta.page, text => inLanguage('de', text));
   for (const writer of apart) await writer.switchNetwork(true);
   const all = [...apart, uta];
   for (const author of all) {

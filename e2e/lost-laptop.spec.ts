@@ -173,7 +173,7 @@ test(
       const [laptop, phone] = [await open(link, 'Ana'), await open(link, 'Ana')];
       for (const one of [laptop, phone]) await one.go('Court');
       await laptop.book('Monday');
-      await expect(fay.bookable('Monday').locator('.owner')).toHaveText(/Ana \(\w{4}\)$/);
+      await expect(fay.bookable('Monday').locator('.owner')).toHaveText('Ana');
       await sayTheSame(phone, laptop);
       await laptop.page.context().close();
       await phone.page.getByRole('button', { name: 'Cancel: Monday' }).click();

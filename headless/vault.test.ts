@@ -135,7 +135,10 @@ test.each(['put.written', 'put.kept'])(
     const makePeer: typeof platform.makePeer = options => {
       const peer = platform.makePeer(options);
       const signal = peer.signal.bind(peer);
-      peer.signal = data => void (isHeld ? heldSignals.push(() => signal(data)) : signal(data));
+      peer.signal = data => {
+        if (isHeld) heldSignals.push(() => signal(data));
+        else signal(data);
+      };
       return peer;
     };
     closedAfterwards(

@@ -1,0 +1,138 @@
+/** Journeys with other members: merging, access and a lecture. */
+import type { Journey, Tour } from './tour.ts';
+
+async function personMenu(tour: Tour, name: string): Promise<void> {
+  await tour.beside('People');
+  await tour.page.getByRole('button', { name: new RegExp(`^${tour.own(name)}.*:`) }).click();
+}
+
+export const together: Journey = async tour => {
+  const { page } = tour;
+  const pill = page.locator('ws-pill').getByRole('button').first();
+  await page.keyboard.insertText(tour.own('Kosten 120'));
+  await tour.press('Share');
+  const link = await tour.find('textbox', 'Invitation link').inputValue();
+  await tour.look('share');
+  await tour.press('Can read', 'radio');
+  await tour.lookAndLeave('share-reading');
+  const bo = await tour.member(link, 'Bo');
+  await bo.connectedTo(1);
+  if (tour.run.width < 700) await tour.look('unnamed', tour.inside('ws-notice'));
+  await bo.shows(tour.own('Kosten 120'));
+  await pill.click();
+  await tour.look('status', tour.dialog);
+  await tour.press('Network', 'switch');
+  await tour.lookAndLeave('offline');
+  for (const [n, writer] of [page, bo.page].entries()) {
+    await writer.locator('.cm-content').press('ControlOrMeta+End');
+    await writer.keyboard.press('Shift+ArrowLeft');
+    await writer.keyboard.type(String(n + 5));
+  }
+  await bo.connectedTo(0);
+  await pill.click();
+  await tour.press('Network', 'switch');
+  await tour.key('Escape');
+  await tour.look('merged', page.locator('.cm-conflict').first());
+  await tour.press('Review');
+  await tour.look('review', tour.find('button', 'Back to the page'));
+  await tour.press('Back to the page');
+  await pill.click();
+  await tour.press('Network view');
+  const view = tour.find('region', 'Network view');
+  await tour.look('network', tour.inside('ws-mesh'));
+  for (const [n, tab] of (await view.getByRole('tab').all()).entries()) {
+    await tab.click();
+    await tour.look(`network-${String(n)}`);
+  }
+  await tour.press('Close the network view');
+  await tour.menu('person', () => personMenu(tour, 'Bo'));
+};
+
+export const access: Journey = async ana => {
+  await ana.rename('Ana');
+  await ana.write('Verein.');
+  const link = await ana.shareLink();
+  const eli = await ana.another(link);
+  await eli.look('joined', eli.written('Verein.'));
+  await eli.rename('Eli');
+  await eli.write(' Hallo.');
+  await ana.written('Hallo.').waitFor();
+  await personMenu(eli, 'Ana');
+  await eli.press('Remove…', 'menuitem');
+  await eli.look('not-admin', eli.find('button', 'Take over this space…'));
+  await eli.press('Take over this space…');
+  await eli.lookAndLeave('take-over', eli.find('button', 'Ask the others to agree'));
+
+  await personMenu(ana, 'Eli');
+  await ana.press('Remove…', 'menuitem');
+  await ana.look('remove', ana.text('Always stays'));
+  await ana.press('Remove *');
+  await ana.look('has-removed', ana.text('You removed *.'));
+  await eli.page.reload();
+  await eli.look('removed', eli.text('This device is no longer in the space.'));
+  await eli.write(' Nur hier.');
+  const late = await ana.another(link);
+  await late.look('old-link', late.inside('ws-old-link'));
+  await late.page.close();
+
+  await eli.page.goto(await ana.page.evaluate(async () => (await peerloom!.session.locks()).link('read')!));
+  await eli.press('Show…');
+  await eli.lookAndLeave('unshared', eli.dialog);
+  await eli.press('You can read');
+  await eli.look('reader');
+};
+
+export const takeover: Journey = async ana => {
+  await ana.rename('Ana');
+  await ana.write('Verein.');
+  const link = await ana.shareLink();
+  const bo = await ana.another(link);
+  await bo.written('Verein.').waitFor();
+  await bo.rename('Bo');
+  await bo.write(' Hallo.');
+  await ana.written('Hallo.').waitFor();
+  await bo.page.locator('.cm-line').hover({ position: { x: 12, y: 12 } });
+  await bo.look('author', bo.inside('ws-author'));
+  await bo.press('Share');
+  await bo.text('Manage links').click();
+  await bo.press('Make a new link…');
+  await bo.press('Take over this space…');
+  await bo.look('who-stays', bo.text('Always stays'));
+  await bo.page.getByRole('checkbox', { name: new RegExp(`^${ana.own('Ana')}`) }).check();
+  await bo.press('Ask the others to agree');
+  await ana.look('takeover', ana.inside('ws-locks'));
+  await bo.look('takeover-progress', bo.inside('ws-lock-progress'));
+};
+
+export const deletedMeanwhile: Journey = async ana => {
+  await ana.write('Verein.');
+  const bo = await ana.another(await ana.shareLink());
+  await bo.written('Verein.').waitFor();
+  await bo.command('Network on or off');
+  await bo.write(' Hallo.');
+  await ana.add('Poll', 'Name of the poll', 'Ausflug');
+  await ana.page.goBack();
+  await ana.find('textbox', 'Page').waitFor();
+  await ana.command('Delete this document');
+  await ana.look('deleted');
+  await bo.command('Network on or off');
+  await bo.look('deleted-meanwhile', bo.find('button', 'Review'));
+  await bo.press('Review');
+  await bo.look('review-list', bo.inside('ws-review-list'));
+};
+
+export const lecture: Journey = async tour => {
+  await tour.write('Vorlesung');
+  const student = await tour.another(await tour.shareLink());
+  await tour.command('Show or hide the network view');
+  await tour.press('Hold a lecture here');
+  await student.find('spinbutton', 'I sit in row').fill('2');
+  await student.look('lecture-question');
+  await student.press('Yes, in this lecture');
+  await tour.look('wall', tour.find('region', 'Row *'));
+  await tour.press('Part the room');
+  await tour.look('wall-parted', tour.text('Nothing passes here'));
+  await student.look('lecture-parted', student.text('You hear only those from row * on.'));
+  await tour.press('Close the wall');
+  await tour.look('lecturer', tour.find('button', 'Show the wall'));
+};

@@ -29,8 +29,11 @@ interface Side {
 /** Scripts without spaces have no cheap word boundary, so each untouched letter of theirs is one. */
 const boundary = /[\s*_~[\]()、。，\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}]/u;
 const word = /(?:[\p{L}\p{M}\p{N}]|(?<=\p{N})[.,:/-](?=\p{N}))+/gu;
-const wordsIn = (chars: readonly Char[]): Char[][] =>
-  [...textOf(chars).matchAll(word)].map(({ index, 0: { length } }) => chars.slice(index, index + length));
+/** Words that hyphens or other signs join. */
+const compound = /[\p{L}\p{M}\p{N}](?:[^\s、。，]*[\p{L}\p{M}\p{N}])?/gu;
+const matchesIn = (chars: readonly Char[], pattern: RegExp): Char[][] =>
+  [...textOf(chars).matchAll(pattern)].map(({ index, 0: { length } }) => chars.slice(index, index + length));
+const wordsIn = (chars: readonly Char[]): Char[][] => matchesIn(chars, word);
 const numbersIn = (chars: readonly Char[]): string[] =>
   wordsIn(chars)
     .map(textOf)
@@ -236,12 +239,10 @@ export function replacementsIn(
         corrected.length > 0 ? one : { ...one, typed },
       );
     // Prose stays. Of its letters, only those that correct an old word can compete.
-    const corrections = new Set(corrected.filter(one => isShortValue(textOf(one))).flat());
-    // The hyphen between two such words goes with them.
-    for (const view of views)
-      for (const [n, char] of view.entries())
-        if (!isBlank(char) && [view[n - 1], view[n + 1]].every(next => next && corrections.has(next)))
-          corrections.add(char);
+    const correctedChars = new Set(corrected.flat());
+    const isCorrection = (one: Char[]): boolean =>
+      one.some(char => isNew(char) && correctedChars.has(char)) && isShortValue(textOf(one));
+    const corrections = new Set(views.flatMap(view => matchesIn(view, compound).filter(isCorrection).flat()));
     const value = letters.filter(char => !isNew(char) || corrections.has(char));
     const isCorrected = views.some(
       view =>

@@ -48,6 +48,15 @@ const stories: readonly Story[] = [
     /^## a(?:268|231x-yb?)\s*cd ef$/,
   ],
   [
+    'a word is not torn at its hyphen',
+    'ab 120 cd',
+    [
+      [0, '‸cd', 'x-y'],
+      [1, '‸cd', '{Backspace}'],
+    ],
+    /^ab 120(?: ?x-y)?cd$/,
+  ],
+  [
     'two people on one empty line get two lines',
     'A\n\n',
     [

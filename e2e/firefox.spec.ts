@@ -12,10 +12,14 @@ import type { DocumentId } from '../src/base/ids.ts';
 import { decodeLinkFragment } from '../src/base/space-keys.ts';
 import { Booker } from './booking.ts';
 import { networkEvent, pull } from './levers.ts';
+import { allowPageError } from './page-errors.ts';
 import { PuppetWriter, startFirefox } from './puppets.ts';
 import { allTheSame, clothOf, connectedOf, everything, tabOf } from './tab.ts';
 import { expect, needs, test } from './test.ts';
 import { Writer, allEqual } from './writer.ts';
+
+/** Firefox reports a request that fails as an error of the page. */
+const serverIsDown = /can’t establish a connection to the server|Failed to load ‘\S+\/icon-192\.png’/;
 
 let firefox: Browser | undefined;
 test.beforeEach(async () => {
@@ -121,6 +125,7 @@ test(
   'Firefox killed after “Kept on this device”, the server stopped, reopened: intact',
   { tag: '@slow' },
   async ({ server }) => {
+    allowPageError(serverIsDown);
     const profile = await mkdtemp(join(tmpdir(), 'peerloom-firefox-'));
     let mine: Browser | undefined;
     try {
@@ -226,6 +231,7 @@ test(
   'signaling stopped: edits flow between Firefox and Chromium, Firefox says so, and it recovers',
   { tag: '@slow' },
   async ({ browser, server }) => {
+    allowPageError(serverIsDown);
     if (firefox === undefined) throw new Error('no Firefox');
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.type('Before.');

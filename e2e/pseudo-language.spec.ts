@@ -21,13 +21,13 @@ const components: Record<keyof typeof journeys, string> = {
   importing: 'adding file intake note paste-preview',
   together:
     'access avatar changes delivery evidence links loom merged mesh network notice paste people person share switch weave',
-  access: 'joining locks new-lock old-link reader unshared',
+  access: 'locks new-lock old-link reader unshared',
   takeover: 'author lock-progress',
   deletedMeanwhile: 'review-list',
   lecture: 'hall wall',
   settings: 'doctor erase home language safety settings storage vault',
   secondDevice: 'qr',
-  arriving: 'failed insecure other-spaces vault-fetch waiting',
+  arriving: 'failed insecure joining other-spaces vault-fetch waiting',
   failing: 'arrears not-kept update',
   heavyUse: 'compaction-offer slowed',
 };

@@ -398,7 +398,6 @@ test('a tab of 5d9ce444 reads dated slots, shares pooled ones, and books nothing
     await button(bo.page, `Join waiting list: ${slot}`).click();
     await bo.offer('Every day from 8 to 18, each hour, until 30 April 2038');
     await bo.page.getByLabel('First day').fill('2038-02-01');
-    await expect(bo.page.getByText('Older versions of Peerloom show them as numbered seats')).toBeVisible();
     await button(bo.page, 'Add 890 dates').click();
     await expect(lines(old.page)).toHaveCount(5);
     await expect(lines(bo.page).first()).toContainText('Waiting list: 1. you');

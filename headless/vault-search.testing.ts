@@ -84,6 +84,8 @@ export function* diskOf(folder: string): Iterable<Buffer> {
 export function* memoryOf(pid: number): Iterable<Buffer> {
   const [stepBytes, overlapBytes] = [2 ** 24, 64];
   const memory = openSync(`/proc/${String(pid)}/mem`, 'r');
+  // A running process unmaps regions while they are read.
+  process.kill(pid, 'SIGSTOP');
   try {
     const regions = readFileSync(`/proc/${String(pid)}/smaps`, 'utf8');
     for (const [, from = '', to = '', residentKb] of regions.matchAll(/^(\w+)-(\w+) rw[^]*?^Rss: +(\d+)/gm)) {
@@ -94,6 +96,7 @@ export function* memoryOf(pid: number): Iterable<Buffer> {
       }
     }
   } finally {
+    process.kill(pid, 'SIGCONT');
     closeSync(memory);
   }
 }

@@ -63,6 +63,9 @@ export const arriving: Journey = async tour => {
   await tour.look('waiting', tour.inside('ws-vault-fetch'));
   await tour.rail();
   await tour.look('other-spaces', tour.inside('ws-other-spaces'));
+  await tour.add('Poll', 'Name of the poll', 'Termin');
+  await tour.beside('People');
+  await tour.look('joining', tour.inside('ws-joining'));
 
   const chat = await tour.another(invitation, { userAgent: 'Mozilla/5.0 (iPhone) Mobile Instagram 380.0' });
   await chat.look('in-another-app', chat.inside('ws-failed'));

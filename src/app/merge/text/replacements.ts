@@ -244,10 +244,11 @@ export function replacementsIn(
       one.some(char => isNew(char) && correctedChars.has(char)) && isShortValue(textOf(one));
     const corrections = new Set(views.flatMap(view => matchesIn(view, compound).filter(isCorrection).flat()));
     const value = letters.filter(char => !isNew(char) || corrections.has(char));
-    const isCorrected = views.some(
-      view =>
-        view.some(char => corrections.has(char)) &&
-        old.some(char => !view.includes(char) && !restored.has(char.id)),
+    // Whoever only writes against a word has not corrected it.
+    const isCorrected = views.some(view =>
+      matchesIn(old, compound)
+        .filter(one => one.some(char => corrections.has(char) && view.includes(char)))
+        .some(one => one.some(char => !view.includes(char) && !restored.has(char.id))),
     );
     if (isCorrected && isGarbled(value, base, sides)) return replacementOf(letters, value, base, sides);
     for (const own of areRivals ? typed : []) {

@@ -51,7 +51,8 @@ export function separateWords(
     // Each device that repairs writes a space. The first stays.
     const spaces = shownOf(gap).filter(({ insertedBy }) => after(insertedBy)(a) && after(insertedBy)(b));
     repair.delete(spaces.filter(({ insertedBy }) => areConcurrent(insertedBy, spaces[0]?.insertedBy)));
-    if (!areWords && !repair.rivals.some(({ id }) => id === first.id)) continue;
+    const areNumbers = /^\p{N}{2}$/u.test(last.text + first.text);
+    if (!areWords && !areNumbers && !repair.rivals.some(({ id }) => id === first.id)) continue;
     // Whoever deletes the space has joined the words on purpose.
     if (gap.every(({ isShown, deletedBy }) => !isShown && !deletedBy.some(knowsBoth)))
       repair.insert((shownOf(between).find(char => roles.get(char)?.type !== 'close') ?? first).at, ' ');

@@ -54,7 +54,16 @@ const stories: readonly Story[] = [
       [0, '‸cd', 'x-y'],
       [1, '‸cd', '{Backspace}'],
     ],
-    /^ab 120(?: ?x-y)?cd$/,
+    /^ab 120x-ycd$/,
+  ],
+  [
+    'the numbers of two people’s prose do not join',
+    'ab cd',
+    [
+      [0, 'a‸b c‸d', '{Enter}305'],
+      [1, '‸cd‸', '601 ef gh'],
+    ],
+    /^(?![^]*\d{4})(?=[^]*305)[^]*601 ef gh/,
   ],
   [
     'two people on one empty line get two lines',

@@ -88,7 +88,7 @@ export class Model {
   readonly #phrases: Phrase[] = [];
   /** Every number that someone's own action has produced. */
   readonly #numbers = new Set<string>();
-  /** New letters, and what their author saw then. */
+  /** New letters, and what their author saw then. The first entry is the page that all began with. */
   readonly #written: { readonly letters: readonly string[]; readonly look: Look }[] = [];
   /** Neighbours in a word that nobody has split. */
   #neighbours: Pair[] = [];
@@ -337,11 +337,22 @@ export class Model {
   #checkPlaces(page: Drawn, isFixed: (letter: string) => boolean): void {
     const text = textOf(page);
     const now = cellsOf(page.tables);
+    // What is written in a line that someone moves may follow it (MERGE8), and keeps only its own order.
+    const isMoved = (line: string): boolean => lettersIn(line).some(one => this.#letters.get(one)?.copies);
+    const carried = this.#written
+      .slice(1)
+      .flatMap(({ letters, look }) =>
+        lettersIn(proseOf(look).filter(isMoved).join()).filter(letter => letters.includes(letter)),
+      );
     for (const { letters, look } of this.#written) {
+      const isOrdered = (pair: Pair): boolean =>
+        pair.some(letter => carried.includes(letter))
+          ? pair.every(letter => letters.includes(letter))
+          : pair.some(letter => letters.includes(letter));
       const then = cellsOf(look.tables);
       for (const run of [proseOf(look).join(), ...look.tables.flat(2)])
         for (const [a, b] of pairsIn(lettersIn(run).filter(isFixed)))
-          if ((letters.includes(a) || letters.includes(b)) && text.indexOf(a) > text.indexOf(b))
+          if (isOrdered([a, b]) && text.indexOf(a) > text.indexOf(b))
             this.faults.push(`order: ${a} was before ${b}`);
       for (const letter of letters.filter(isFixed)) {
         const was = then.get(letter);

@@ -67,7 +67,11 @@ function intentOfKey(key: string, look: Look): Intent {
   if (/Mod-[bi]$/.test(key)) return {};
   if (key.endsWith('-k')) return { deletes: `${lines}\n` };
   if (/^(?:Shift-)?Alt-Arrow(?:Up|Down)$/.test(key) && !cell) {
-    const copies = lines + versionsIn(look, lines);
+    // An item moves with the lines that continue it.
+    const isItem = /^ *(?:-|\d+\.) /m.test(lines);
+    const [below = ''] = /^(?:\n(?!- |\d+\. |#).+)*/.exec(source.slice(to + lineAfter(look).length)) ?? [];
+    const moved = isItem ? lines + below : lines;
+    const copies = moved + versionsIn(look, moved);
     return { copies, signs: signsShown(look, copies) };
   }
   if (selected(look) !== '' || !/Backspace|Delete/.test(key)) return { deletes: selected(look) };

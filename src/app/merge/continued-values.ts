@@ -91,8 +91,8 @@ export class ContinuedValues {
   #spellOut({ documentId, typed, key, anchor }: Conflict): void {
     const page = this.#session.pageOf(documentId);
     const dropped = typed.filter(version => version.every(({ id }) => !isShown(page.crdt(), id)));
-    // An entry arrives before the deletion that it explains.
-    if (dropped.length === 0) return;
+    // An entry arrives before the deletion that it explains. Once the last version is undone, none is left to continue.
+    if (dropped.length === 0 || dropped.length === typed.length) return;
     page.transact(edit =>
       edit.untracked(() => {
         for (const version of dropped) this.#writeBack(edit, documentId, version);

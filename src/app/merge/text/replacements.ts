@@ -130,12 +130,15 @@ function replacementOf(
     })
     .sort((a, b) => a.rank - b.rank || a.missing - b.missing || a.at - b.at || (a.text < b.text ? -1 : 1));
   const kept = ranked[0]?.kept ?? [];
+  // No line that someone has joined is split again.
+  if (textOf(kept).includes('\n')) return [];
   const dropped = shownOf(letters).filter(char => !kept.includes(char));
   const first = kept.find(char => !isBlank(char)) ?? dropped[0] ?? letters[0];
   const last = kept.findLast(char => !isBlank(char)) ?? first;
   // A version has its marks only in pairs, and only if none stay in the text, with which they could pair instead.
   const versions = ranked.map(({ replicaId, text, styled, kept: words }) => {
-    const { roles, spans } = readInline(styled);
+    const { roles } = readInline(styled);
+    const { spans } = readInline(token.filter(char => styled.includes(char) || kept.includes(char)));
     const hasOwnMarks =
       ranked[0]?.styled.length === kept.length &&
       styled.every(char => roles.has(char) || words.includes(char)) &&

@@ -66,6 +66,15 @@ const stories: readonly Story[] = [
     /^(?![^]*\d{4})(?=[^]*305)[^]*601 ef gh/,
   ],
   [
+    'no version brings back a line that someone has joined',
+    'ab\n\ncd ef',
+    [
+      [0, 'a‸b\n‸', '305'],
+      [1, '‸\ncd ‸ef', 'xy'],
+    ],
+    /^a305 ?xyef$/,
+  ],
+  [
     'two people on one empty line get two lines',
     'A\n\n',
     [
@@ -449,3 +458,34 @@ test('[MERGE3] Review quotes longer rivals until someone keeps them', { tags: 'r
   await cy.click('review', (await cy.actionIds('review')).indexOf('Keep'));
   expect([await screens(), (await driver.devices[0]!.look()).rivals]).toEqual([text, []]);
 });
+
+test.for([0, 1])(
+  '[MERGE6] keys of device %i behind a competing value stay together',
+  { tags: 'rest' },
+  async device => {
+    const text = await merged('Fee 120 a\nb', [
+      [0, '‸120‸', '453'],
+      [1, '‸120‸', '490'],
+      'meet',
+      [device, '‸ a\n‸', '601'],
+    ]);
+    expect(text).toContain('601');
+  },
+);
+
+test.for([0, 1])(
+  '[MERGE6] device %i continues its value with an input method',
+  { tags: 'rest' },
+  async device => {
+    await merged('Fee 120', [
+      [0, '‸120‸', 'ab'],
+      [1, '‸120‸', 'cd'],
+    ]);
+    await driver.devices[device]!.focus();
+    await driver.devices[device]!.compose('xyz');
+    await driver.settle();
+    expect((await screens()).split(' ').sort()).toEqual(
+      device === 0 ? ['Fee', 'abxyz', 'cd'] : ['Fee', 'ab', 'cdxyz'],
+    );
+  },
+);

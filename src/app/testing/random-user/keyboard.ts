@@ -3,6 +3,7 @@
  * action, so the browser's own editing commands perform it.
  */
 import type { EditorView } from '@codemirror/view';
+import { heldOf } from '../../../space/codemirror/held-changes.ts';
 import { isApple } from '../../../ui/keys.ts';
 import { microtasks } from './microtasks.ts';
 
@@ -90,6 +91,8 @@ export async function compose(view: EditorView, word: string): Promise<void> {
   send(new CompositionEvent('compositionstart', bubbling));
   const from = field?.selectionStart ?? view.state.selection.main.from;
   let to = field?.selectionEnd ?? view.state.selection.main.to;
+  // CodeMirror would learn this from changes of its DOM. Edits of the line that are no keys then wait.
+  Object.defineProperty(view, 'composing', { value: !field, configurable: true });
   for (let length = 1; length <= word.length; length++) {
     const text = word.slice(0, length);
     if (field) {
@@ -106,6 +109,8 @@ export async function compose(view: EditorView, word: string): Promise<void> {
     to = from + length;
     await microtasks();
   }
+  Reflect.deleteProperty(view, 'composing');
   send(new CompositionEvent('compositionend', bubbling));
   await microtasks();
+  while (heldOf(view.state) !== undefined) await new Promise(resolve => setTimeout(resolve, 25));
 }

@@ -306,8 +306,12 @@ export class Model {
         this.faults.push(`undeleted: ${letter}`);
     }
     const all = [text, plain(quoted), ...page.lines.map(line => `${line.number} ${line.text}`)].join('\n');
+    // Digits that are typed against a number correct it, and compete without the words behind them (MERGE2).
+    const correctsNumber = ({ text }: Phrase): boolean =>
+      numbersIn(text).some(own => numbersIn(versions).some(whole => whole !== own && whole.includes(own)));
     for (const phrase of this.#phrases)
-      if (!phrase.isEdited && !all.includes(phrase.text)) this.faults.push(`altered: ${phrase.text}`);
+      if (!phrase.isEdited && !all.includes(phrase.text) && !correctsNumber(phrase))
+        this.faults.push(`altered: ${phrase.text}`);
   }
 
   #checkNothingInvented(page: Drawn, versions: string): void {
@@ -338,7 +342,9 @@ export class Model {
     const text = textOf(page);
     const now = cellsOf(page.tables);
     // What is written in a line that someone moves may follow it (MERGE8), and keeps only its own order.
-    const isMoved = (line: string): boolean => lettersIn(line).some(one => this.#letters.get(one)?.copies);
+    const isMoved = (line: string): boolean =>
+      lettersIn(line).some(one => this.#letters.get(one)?.copies) ||
+      numbersIn(line).some(one => this.#copied.includes(one));
     const carried = this.#written
       .slice(1)
       .flatMap(({ letters, look }) =>

@@ -273,6 +273,7 @@ const pasted = inTable('a100', 'paste', tables.fillCells([['a111'], ['a211']]));
 const writtenBelow = inTable('c300', 'write below', tables.leaveTable(true), 'Agreed ');
 
 const onceBroken: readonly Case[] = [
+  [table, correct('a100', 'a150'), correct('b100', 'b108')],
   [prose, retype('120', 'some more'), correct('120', '125')],
   [prose, deleteLine('Paint'), retype('Paint', '150')],
   [prose, deleteLine('Paint'), correct('Paint', 'Pain5')],

@@ -51,7 +51,7 @@ export function separateWords(
     // Each device that repairs writes a space. The first stays.
     const spaces = shownOf(gap).filter(({ insertedBy }) => after(insertedBy)(a) && after(insertedBy)(b));
     repair.delete(spaces.filter(({ insertedBy }) => areConcurrent(insertedBy, spaces[0]?.insertedBy)));
-    const areNumbers = /^\p{N}{2}$/u.test(last.text + first.text);
+    const areNumbers = /^\p{N}{2}$/u.test(last.text + first.text) && areConcurrent(last.insertedBy, b);
     if (!areWords && !areNumbers && !repair.rivals.some(({ id }) => id === first.id)) continue;
     // Whoever deletes the space has joined the words on purpose.
     if (gap.every(({ isShown, deletedBy }) => !isShown && !deletedBy.some(knowsBoth)))

@@ -20,7 +20,7 @@ const components: Record<keyof typeof journeys, string> = {
   booking: 'bookings coming-up notify-switch',
   importing: 'adding file intake note paste-preview',
   together:
-    'access avatar changes delivery evidence links loom merged mesh network notice paste people person share switch weave',
+    'access changes delivery evidence links loom merged mesh network notice paste people person share switch weave',
   access: 'locks new-lock old-link reader unshared',
   takeover: 'author lock-progress',
   deletedMeanwhile: 'review-list',
@@ -31,7 +31,7 @@ const components: Record<keyof typeof journeys, string> = {
   failing: 'arrears not-kept update',
   heavyUse: 'compaction-offer slowed',
 };
-const withoutText = 'phi';
+const withoutText = 'avatar phi';
 const tagsOf = (names: string): string[] => names.split(' ').map(name => `ws-${name}`);
 
 test('every component of the app is on a journey', () => {

@@ -28,8 +28,7 @@ function readInPage() {
         .map(node => (node instanceof Text ? node.data : ''))
         .join('');
       const labels = ['aria-label', 'aria-description', 'title', 'placeholder', 'alt'];
-      // An avatar has initials.
-      if (element.closest('[translate=no], ws-avatar') === null)
+      if (element.closest('[translate=no]') === null)
         texts.push(own, ...labels.map(name => element.getAttribute(name) ?? ''));
       if (own.trim() !== '' || element.hasAttribute('aria-label'))
         for (let outer = element; outer !== document.body; outer = parentOf(outer) as HTMLElement)

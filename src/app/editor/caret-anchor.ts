@@ -50,12 +50,13 @@ export class CaretAnchor {
     if (change === undefined || more.length > 0 || change.from < change.to || change.insert.includes('|'))
       return false;
     // Whoever has begun another word at that place stays in it.
-    const lastTyped = this.#anchor?.replicaId === page.replicaId ? this.#anchor.counter : 0;
+    const anchor = this.#anchor;
+    const lastTyped = anchor !== undefined && anchor.replicaId === page.replicaId ? anchor.counter : 0;
     const ownVersions = transaction.startState
       .facet(drawnVersions)
       .flatMap(({ typed }) => typed.flatMap(version => version.at(-1)?.id ?? []))
       .filter(({ replicaId, counter }) => replicaId === page.replicaId && counter >= lastTyped);
-    const candidates = [lineEndBefore(page.crdt(), change) ?? [], ownVersions, this.#anchor ?? []].flat();
+    const candidates = [lineEndBefore(page.crdt(), change) ?? [], ownVersions, anchor ?? []].flat();
     const tombstone = candidates.find(id => {
       const place = placeOfCharacter(page.crdt(), id);
       return place?.isShown === false && place.at === change.from;

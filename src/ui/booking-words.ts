@@ -163,7 +163,7 @@ export interface Awaited {
   readonly needed: number;
 }
 
-/** `founder`: the name of whoever started the space. */
+/** `founder`: the name of the person who started the space. */
 export function awaitedOf(
   group: GroupView | undefined,
   nameOfDevice: (deviceId: DeviceId) => string | undefined,

@@ -49,7 +49,7 @@ export class CaretAnchor {
     const [change, ...more] = changesForPage(transaction);
     if (change === undefined || more.length > 0 || change.from < change.to || change.insert.includes('|'))
       return false;
-    // Whoever has begun another word at that place stays in it.
+    // A word that was begun after a version must not jump behind that version.
     const anchor = this.#anchor;
     const lastTyped = anchor !== undefined && anchor.replicaId === page.replicaId ? anchor.counter : 0;
     const ownVersions = transaction.startState

@@ -247,7 +247,7 @@ export function replacementsIn(
       one.some(char => isNew(char) && correctedChars.has(char)) && isShortValue(textOf(one));
     const corrections = new Set(views.flatMap(view => matchesIn(view, compound).filter(isCorrection).flat()));
     const value = letters.filter(char => !isNew(char) || corrections.has(char));
-    // Whoever only writes against a word has not corrected it.
+    // A correction deletes part of the old word. Text that only touches it is prose.
     const isCorrected = views.some(view =>
       matchesIn(old, compound)
         .filter(one => one.some(char => corrections.has(char) && view.includes(char)))

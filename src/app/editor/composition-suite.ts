@@ -119,6 +119,8 @@ export function compositionSuite(open: typeof openEditor, preview: Extension): v
     ['_a_‸', ['bc'], '*a*bc'],
     ['- [ ] ‸', ['ab', ' ', 'cd'], '- [ ] ab cd'],
     ['‸', ['Chef', '*', 'in'], 'Chef\\*in'],
+    ['a\n‸\nb\n\n- [ ] c‸\n', ['xyz'], 'a\nxyz\n'],
+    ['a\n‸\n- b‸c\n- d', ['xyz'], 'a\nxyzc\n- d'],
     [`${table}‸`, ['ab'], `${table}\nab`],
     [`${table}| ‸ |`, ['^', 'ab', ' ', 'cd'], `${table}| **ab cd** |`],
     [`${table}| **a ‸b** c‸ d |`, ['xy'], `${table}| **a** xy d |`],

@@ -51,7 +51,11 @@ function rolesIn({ state, viewport }: EditorView): DecorationSet {
   return Decoration.set([...roles].map(([at, role]) => role.range(at)));
 }
 
-const isComposing = (state: EditorState): boolean => state.field(composed, false) !== undefined;
+/** Deleting the selection is a step of its own, before the word has a letter. */
+function isComposing(state: EditorState): boolean {
+  const word = state.field(composed, false);
+  return word !== undefined && word.from < word.to;
+}
 
 /**
  * A first letter can take its line into a list or out of one. Moving the line's element would end a composition,

@@ -41,8 +41,8 @@ export function writeRepair(
   const page = session.pageOf(documentId);
   const markdown = page.text();
   const deviceOf = (replicaId: ReplicaId) => session.replica.deviceOf(replicaId);
-  const movedLines = repair.moves.flat();
-  const waitingLines = movedLines.some(isTypedIn) ? movedLines.map(at => lineAt(markdown, at).from) : [];
+  const linked = repair.linkedLines.flat();
+  const waitingLines = linked.some(isTypedIn) ? linked.map(at => lineAt(markdown, at).from) : [];
   let isWaiting = false;
   const due = <Part>(parts: readonly Part[], positionOf: (part: Part) => number): Part[] =>
     parts.filter(part => {

@@ -157,6 +157,17 @@ test('[MERGE5] a repair waits while someone types in its line, but not for typin
   expect(bo!.text()).toMatch(/^Pay (350|481) /);
 });
 
+test('[MERGE5] a link across two lines is not repaired by halves while someone types in one', async () => {
+  const { pages, pass, settle } = await connectedDevices(2, 'See [map](www.e.org)');
+  const [ana, bo] = pages;
+  retype(bo, '[', '', '\n');
+  for (let key = 0; key < 8; key++) {
+    retype(ana, 'Se', '', 'e');
+    await pass(1000);
+  }
+  expect((await settle()).text).toBe('Seeeeeeeeee \n[map](www.e.org)');
+});
+
 test.for([0, 1])(
   '[MERGE7] the words of person %i stay on their line without an open editor',
   async typist => {

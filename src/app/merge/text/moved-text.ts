@@ -155,7 +155,7 @@ export function followMoves(
       const [line] = lines;
       const knewAll = old.every(({ insertedBy }) => insertedBy === undefined || after(edit)(insertedBy));
       if (line === undefined || lines.length > 1 || !knewAll) return [];
-      repair.moves.push([old[0]?.at ?? 0, move.copy[0]?.at ?? 0]);
+      repair.linkedLines.push([old[0]?.at ?? 0, move.copy[0]?.at ?? 0]);
       followTick(move, line.chars, roles, repair);
       const words = line.chars.filter(char => old.includes(char) || roles.get(char)?.type !== 'prefix');
       // A further word corrects nothing, and may be the start of a sentence.

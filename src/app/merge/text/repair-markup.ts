@@ -25,6 +25,14 @@ function orphanedPrefixes(chars: readonly Char[], roles: Roles): Char[] {
   });
 }
 
+/** The positions of delimiters whose partner is on a later line, and of that partner. */
+const pairsAcrossLines = (shown: readonly Char[], roles: Roles): [number, number][] =>
+  shown.flatMap((char, n): [number, number][] => {
+    const role = roles.get(char);
+    const end = role?.type === 'open' ? (role.span.close[0] as Char).at : char.at;
+    return textOf(shown.slice(n, n + end - char.at)).includes('\n') ? [[char.at, end]] : [];
+  });
+
 /** Words have one link. The author of an address that has lost to another gets a notice. */
 function noteLostLinks(
   shown: readonly Char[],
@@ -79,9 +87,13 @@ export function repairMarkup(
     ...chars.flatMap(char => (char.isShown ? [...breakBefore(char), ...planned(char.at), char] : char)),
     ...planned(from + shown.length),
   ];
+  const splitPairs = pairsAcrossLines(shown, roles);
   const restored = restoreMarkup({ units, deleted, roles, survives });
   noteLostLinks(shown, roles, restored, repair);
   for (const change of changesTo(shown, restored, from)) {
+    repair.linkedLines.push(
+      ...splitPairs.filter(([open, close]) => open <= change.from && change.from <= close),
+    );
     const replaced = shown.slice(change.from - from, change.to - from).filter(({ at }) => !leaving.has(at));
     // A version that leaves the text keeps its place, on the line before a new break.
     const at = change.insert.startsWith('\n') && leaving.has(change.to - 1) ? change.to : change.from;

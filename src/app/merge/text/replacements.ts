@@ -29,6 +29,7 @@ interface Side {
 /** Scripts without spaces have no cheap word boundary, so each untouched letter of theirs is one. */
 const boundary = /[\s*_~[\]()、。，\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}]/u;
 const word = /(?:[\p{L}\p{M}\p{N}]|(?<=\p{N})[.,:/-](?=\p{N}))+/gu;
+const digits = /\p{N}+(?:[.,:/-]\p{N}+)*/gu;
 /** Words that hyphens or other signs join. */
 const compound = /[\p{L}\p{M}\p{N}](?:[^\s、。，]*[\p{L}\p{M}\p{N}])?/gu;
 const matchesIn = (chars: readonly Char[], pattern: RegExp): Char[][] =>
@@ -245,19 +246,25 @@ export function replacementsIn(
     const correctedChars = new Set(corrected.flat());
     const isCorrection = (one: Char[]): boolean =>
       one.some(char => isNew(char) && correctedChars.has(char)) && isShortValue(textOf(one));
-    const corrections = new Set(views.flatMap(view => matchesIn(view, compound).filter(isCorrection).flat()));
-    const value = letters.filter(char => !isNew(char) || corrections.has(char));
-    // A correction deletes part of the old word. Text that only touches it is prose.
-    const isCorrected = views.some(view =>
+    // A correction deletes part of the old word. Prose that only touches it can still lengthen a number.
+    const correctors = views.filter(view =>
       matchesIn(old, compound)
-        .filter(one => one.some(char => corrections.has(char) && view.includes(char)))
+        .filter(one => one.some(char => correctedChars.has(char) && view.includes(char)))
         .some(one => one.some(char => !view.includes(char) && !restored.has(char.id))),
     );
-    if (isCorrected && isGarbled(value, base, sides)) return replacementOf(letters, value, base, sides);
+    const isProse = (view: Char[]): boolean =>
+      !correctors.includes(view) && !isShortValue(textOf(view.filter(isNew)));
+    const corrections = views
+      .flatMap(view => matchesIn(view, isProse(view) ? digits : compound))
+      .filter(one => isCorrection(one) && one.some(char => old.includes(char)))
+      .flat();
+    const value = letters.filter(char => !isNew(char) || corrections.includes(char));
+    if (correctors.length > 0 && corrections.length > 0 && isGarbled(value, base, sides))
+      return replacementOf(letters, value, base, sides);
     for (const own of areRivals ? typed : []) {
       const first = typed.find(other => textOf(other) === textOf(own)) ?? own;
       repair.delete(own.filter(char => !first.includes(char)));
-      repair.rivals.push(...first.slice(0, 1).filter(char => !corrections.has(char)));
+      repair.rivals.push(...first.slice(0, 1).filter(char => !correctedChars.has(char)));
     }
     return [];
   });

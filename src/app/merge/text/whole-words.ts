@@ -1,12 +1,16 @@
 /** Puts a space between whole words that two people wrote at one place at once: "Ana Bo", and not "AnaBo". */
 import { runsOf, type Roles } from '../../editor/markup/roles.ts';
 import { unspacedLetter } from '../short-value.ts';
-import { after, areConcurrent, isBlank, isIn, isUndo, shownOf, textOf } from './weave.ts';
+import { after, areConcurrent, editsOf, isBlank, isIn, isUndo, shownOf, textOf, viewOf } from './weave.ts';
 import type { Char, Edit, Repair } from './weave.ts';
 
 const isWordUnit = (char: Char): boolean => /[\p{L}\p{M}\p{N}]/u.test(char.text);
 const insertionsOf = (chars: readonly Char[]): Edit[] =>
   chars.flatMap(({ insertedBy }) => insertedBy ?? []).sort((a, b) => a.order - b.order);
+
+/** Each device that repairs writes a space. The first stays. */
+const deleteCopies = (spaces: readonly Char[], repair: Repair): void =>
+  repair.delete(spaces.filter(({ insertedBy }) => areConcurrent(insertedBy, spaces[0]?.insertedBy)));
 
 /** `isTaken`: another repair separates or removes this character. */
 export function separateWords(
@@ -48,13 +52,34 @@ export function separateWords(
     const gap = between.filter(isBlank);
     const knowsBoth = (edit: Edit | undefined): boolean =>
       after(edit)(last.insertedBy ?? a) && after(edit)(b);
-    // Each device that repairs writes a space. The first stays.
     const spaces = shownOf(gap).filter(({ insertedBy }) => after(insertedBy)(a) && after(insertedBy)(b));
-    repair.delete(spaces.filter(({ insertedBy }) => areConcurrent(insertedBy, spaces[0]?.insertedBy)));
-    const areNumbers = /^\p{N}{2}$/u.test(last.text + first.text) && areConcurrent(last.insertedBy, b);
-    if (!areWords && !areNumbers && !repair.rivals.some(({ id }) => id === first.id)) continue;
+    deleteCopies(spaces, repair);
+    if (!areWords && !repair.rivals.some(({ id }) => id === first.id)) continue;
     // Whoever deletes the space has joined the words on purpose.
     if (gap.every(({ isShown, deletedBy }) => !isShown && !deletedBy.some(knowsBoth)))
       repair.insert((shownOf(between).find(char => roles.get(char)?.type !== 'close') ?? first).at, ' ');
+  }
+  separateNumbers(content, isTaken, repair);
+}
+
+/** Separates two numbers that only the merge has put side by side. */
+function separateNumbers(content: readonly Char[], isTaken: (char: Char) => boolean, repair: Repair): void {
+  const shown = shownOf(content);
+  const places = new Map(content.map((char, at) => [char, at]));
+  for (const { index, 0: match } of textOf(shown).matchAll(/\p{N} *(?=\p{N})/gu)) {
+    const [last, ...spaces] = shown.slice(index, index + match.length);
+    const first = shown[index + match.length];
+    if (!last || !first || [last, first].some(char => isTaken(char) || repair.deleted.has(char.at))) continue;
+    const separators = spaces.filter(space => viewOf([last, first], after(space.insertedBy)).length === 2);
+    deleteCopies(separators, repair);
+    if (spaces.length > 0 || repair.inserted.has(first.at)) continue;
+    const joint = [...content.slice(places.get(last), places.get(first)), first];
+    const [a, b] = insertionsOf([last, first]).filter(edit => !isUndo(edit));
+    const hasJoined = (edit: Edit): boolean => {
+      const [left, right] = viewOf(joint, after(edit));
+      return left === last && right === first;
+    };
+    if ((joint.some(isBlank) || areConcurrent(a, b)) && !editsOf(joint).some(hasJoined))
+      repair.insert(first.at, ' ');
   }
 }

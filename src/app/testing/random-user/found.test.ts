@@ -48,6 +48,43 @@ const stories: readonly Story[] = [
     /^## a(?:268|231x-yb?)\s*cd ef$/,
   ],
   [
+    'prose that touches a corrected word stays whole',
+    'ab cd305 ef',
+    [
+      [0, '‸cd', 'so x'],
+      [1, '‸5‸', 'yz'],
+    ],
+    /^ab so xcd30yz ef$/,
+  ],
+  [
+    'a deletion does not join a number to one that is typed meanwhile',
+    'ab cd\n305 ef',
+    [
+      [0, '‸cd', '453'],
+      [1, '‸cd\n‸', '{Delete}'],
+    ],
+    /^ab 453\s305 ef$/,
+  ],
+  [
+    'a deletion does not join two numbers of one author',
+    'ab cd ef',
+    [
+      [0, 'ab‸', ' x 342'],
+      [0, '‸ef', '305 y '],
+      [1, '‸ cd ‸', '{Delete}'],
+    ],
+    /^ab x 342 305 y ef$/,
+  ],
+  [
+    'numbers that a person joins stay joined',
+    'ab 342 305 ef',
+    [
+      [0, '‸ ‸305', '{Delete}'],
+      [1, 'ef‸', ' gh'],
+    ],
+    /^ab 342305 ef gh$/,
+  ],
+  [
     'a word is not torn at its hyphen',
     'ab 120 cd',
     [

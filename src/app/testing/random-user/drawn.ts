@@ -45,7 +45,10 @@ export function drawnIn(root: Element): Drawn {
       if (list instanceof HTMLOListElement)
         line.number = `${String(list.start + [...list.children].indexOf(node))}.`;
       if (node.matches('li, .md-li')) line.item = itemOf(node);
-      node.childNodes.forEach(read);
+      // The editor shows the mark of an empty heading.
+      const isEmptyHeading =
+        node.role === 'heading' && textOf(node) === `${'#'.repeat(Number(node.ariaLevel))} `;
+      if (!isEmptyHeading) node.childNodes.forEach(read);
       if (isBlock) endLine();
     }
   };

@@ -51,6 +51,8 @@ const plain = (source: string): string => source.replace(/\\([!-/:-@[-`{-~])/g, 
 /** A style's star must not pass for one that was text. */
 const unstarred = (source: string): string => plain(source.replace(/(?<!\\)\*/g, ''));
 const withoutMarks = (source: string): string => source.replace(/\]\([^)]*\)|[*_~`[\\]/g, '');
+/** Only the editor shows it. A repair removes one that a merge has left, but not a copy that someone made before. */
+const emptyLink = /\[\]\([^)]*\)/g;
 const pairsIn = (letters: readonly string[]): Pair[] =>
   letters.slice(1).map((letter, at) => [letters[at] ?? '', letter]);
 const areOnOneLine = (lines: readonly string[], [a, b]: Pair): boolean =>
@@ -163,6 +165,8 @@ export class Model {
       countIn(is, letter) > countIn(was, letter) ||
       countIn(after.source, letter) > countIn(before.source, letter);
     this.#copied += copies;
+    // What a drag carries is reported without its Markdown.
+    if (copies !== '') this.#copied += deletes.match(emptyLink)?.join('') ?? '';
     for (const [letter, state] of this.#letters) {
       if (copies.includes(letter) && after.source.includes(letter)) {
         state.copies += countIn(copies, letter);
@@ -200,7 +204,10 @@ export class Model {
       const isGone =
         countIn(is, text) < countIn(was, text) ||
         countIn(unstarred(after.source), text) < countIn(unstarred(before.source), text);
-      if (isInReach && isGone) phrase.isEdited = true;
+      // A replacement can end with the sign that it took from this phrase.
+      const isOverlapped =
+        isElsewhere === true && was.includes(deletes + text.slice(1)) && deletes.endsWith(text.charAt(0));
+      if (isInReach && (isGone || isOverlapped)) phrase.isEdited = true;
       if (copies !== '' && text.split('').some(unit => copies.includes(unit)) && /\p{P}/u.test(text))
         phrase.isEdited = true;
     }
@@ -215,7 +222,7 @@ export class Model {
       for (const number of numbersIn(read(after.source)))
         if (!old.includes(number)) this.#numbers.add(number);
     }
-    for (const number of numbersIn(writes)) this.#numbers.add(number);
+    for (const number of numbersIn(`${writes} ${copies}`)) this.#numbers.add(number);
   }
 
   #followLines({ writes = '', deletes = '', reverts, isElsewhere }: Intent, before: Look, after: Look): void {
@@ -283,7 +290,9 @@ export class Model {
       [
         ...lines.map(line => (line.isTicked ? '☑' : '') + line.text),
         ...tables.flat().map(row => row.join('|')),
-      ].map(line => line.replace(/\s/g, ''));
+      ].map(line =>
+        line.replace(emptyLink, link => (this.#copied.includes(link) ? '' : link)).replace(/\s/g, ''),
+      );
     const expected = summary(page);
     for (const [device, { look, views }] of devices.entries()) {
       if (look.source !== first.look.source) this.faults.push(`diverged: device ${String(device)}`);
@@ -350,6 +359,13 @@ export class Model {
       .flatMap(({ letters, look }) =>
         lettersIn(proseOf(look).filter(isMoved).join()).filter(letter => letters.includes(letter)),
       );
+    // A table below an unclosed fence shows as Markdown. Lines that someone attaches to it there are rows (TABLE6).
+    const attached = this.#written
+      .filter(({ look }) => look.tables.length === 0)
+      .flatMap(({ letters, look }) => {
+        const below = lettersIn(/```[^]*\|((?:\n[^|\n]+)+)/.exec(look.source)?.[1] ?? '');
+        return letters.includes(below[0] ?? '') ? below : [];
+      });
     for (const { letters, look } of this.#written) {
       const isOrdered = (pair: Pair): boolean =>
         pair.some(letter => carried.includes(letter))
@@ -363,7 +379,8 @@ export class Model {
       for (const letter of letters.filter(isFixed)) {
         const was = then.get(letter);
         const is = now.get(letter);
-        if (!was !== !is) this.faults.push(`misplaced: ${letter} has ${was ? 'left' : 'entered'} a table`);
+        if (!was !== !is && !attached.includes(letter))
+          this.faults.push(`misplaced: ${letter} has ${was ? 'left' : 'entered'} a table`);
         if (!was || !is) continue;
         for (const [other, otherWas] of then) {
           const otherIs = now.get(other);

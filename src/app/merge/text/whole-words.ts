@@ -1,6 +1,7 @@
 /** Puts a space between whole words that two people wrote at one place at once: "Ana Bo", and not "AnaBo". */
 import { runsOf, type Roles } from '../../editor/markup/roles.ts';
 import { unspacedLetter } from '../short-value.ts';
+import { isRestored } from './replacements.ts';
 import { after, areConcurrent, editsOf, isBlank, isIn, isUndo, shownOf, textOf, viewOf } from './weave.ts';
 import type { Char, Edit, Repair } from './weave.ts';
 
@@ -79,7 +80,7 @@ function separateNumbers(content: readonly Char[], isTaken: (char: Char) => bool
       const [left, right] = viewOf(joint, after(edit));
       return left === last && right === first;
     };
-    if ((joint.some(isBlank) || areConcurrent(a, b)) && !editsOf(joint).some(hasJoined))
-      repair.insert(first.at, ' ');
+    const wereApart = areConcurrent(a, b) || joint.some(char => isBlank(char) && !isRestored(char));
+    if (wereApart && !editsOf(joint).some(hasJoined)) repair.insert(first.at, ' ');
   }
 }

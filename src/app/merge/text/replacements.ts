@@ -254,12 +254,14 @@ export function replacementsIn(
     );
     const isProse = (view: Char[]): boolean =>
       !correctors.includes(view) && !isShortValue(textOf(view.filter(isNew)));
-    const corrections = views
-      .flatMap(view => matchesIn(view, isProse(view) ? digits : compound))
-      .filter(one => isCorrection(one) && one.some(char => old.includes(char)))
-      .flat();
-    const value = letters.filter(char => !isNew(char) || corrections.includes(char));
-    if (correctors.length > 0 && corrections.length > 0 && isGarbled(value, base, sides))
+    const corrections = new Set(
+      views
+        .flatMap(view => matchesIn(view, isProse(view) ? digits : compound))
+        .filter(one => isCorrection(one) && one.some(char => old.includes(char)))
+        .flat(),
+    );
+    const value = letters.filter(char => !isNew(char) || corrections.has(char));
+    if (correctors.length > 0 && corrections.size > 0 && isGarbled(value, base, sides))
       return replacementOf(letters, value, base, sides);
     for (const own of areRivals ? typed : []) {
       const first = typed.find(other => textOf(other) === textOf(own)) ?? own;

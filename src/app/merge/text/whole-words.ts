@@ -80,6 +80,7 @@ function separateNumbers(content: readonly Char[], isTaken: (char: Char) => bool
       const [left, right] = viewOf(joint, after(edit));
       return left === last && right === first;
     };
+    // Devices delete each other's copies of a restored value, whose spaces never stood between these digits.
     const wereApart = areConcurrent(a, b) || joint.some(char => isBlank(char) && !isRestored(char));
     if (wereApart && !editsOf(joint).some(hasJoined)) repair.insert(first.at, ' ');
   }

@@ -420,7 +420,7 @@ const stories: readonly Story[] = [
 ];
 
 for (const [n, [name, text, turns, result]] of stories.entries())
-  test(name, { tags: n === 0 ? [] : ['rest'] }, async () => {
+  test(name, { tags: n < 3 ? [] : ['rest'] }, async () => {
     expect(await merged(text, turns)).toMatch(result);
   });
 

@@ -30,6 +30,16 @@ function changesOf(repair: Repair): TextChange[] {
   );
 }
 
+/** The starts of the lines that are linked to one in which someone is typing, directly or through others. */
+function linkedToTyping(repair: Repair, markdown: string, isTypedIn: (at: number) => boolean): Set<number> {
+  const groups = repair.linkedLines.map(group => group.map(at => lineAt(markdown, at).from));
+  const waiting = new Set(groups.flat().filter(isTypedIn));
+  // The loop also visits the lines that it adds.
+  for (const line of waiting)
+    for (const linked of groups.filter(group => group.includes(line)).flat()) waiting.add(linked);
+  return waiting;
+}
+
 /** Returns whether some of it waits. */
 export function writeRepair(
   session: SpaceSession & { readonly replica: Replica },
@@ -41,13 +51,12 @@ export function writeRepair(
   const page = session.pageOf(documentId);
   const markdown = page.text();
   const deviceOf = (replicaId: ReplicaId) => session.replica.deviceOf(replicaId);
-  const linked = repair.linkedLines.flat();
-  const waitingLines = linked.some(isTypedIn) ? linked.map(at => lineAt(markdown, at).from) : [];
+  const waitingLines = linkedToTyping(repair, markdown, isTypedIn);
   let isWaiting = false;
   const due = <Part>(parts: readonly Part[], positionOf: (part: Part) => number): Part[] =>
     parts.filter(part => {
       const at = positionOf(part);
-      const waits = isTypedIn(at) || waitingLines.includes(lineAt(markdown, at).from);
+      const waits = isTypedIn(at) || waitingLines.has(lineAt(markdown, at).from);
       isWaiting ||= waits;
       return !waits;
     });

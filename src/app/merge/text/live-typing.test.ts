@@ -168,6 +168,39 @@ test('[MERGE5] a link across two lines is not repaired by halves while someone t
   expect((await settle()).text).toBe('Seeeeeeeeee \n[map](www.e.org)');
 });
 
+test('[MERGE5] typing in one split link does not delay the repair of another', async () => {
+  const { pages, pass } = await connectedDevices(2, 'See [map](www.e.org)\n\nRead [plan](www.f.org)');
+  const [ana, bo] = pages;
+  retype(bo, 'See [', '', '\n');
+  retype(bo, 'Read [', '', '\n');
+  retype(ana, 'Read', '', ' it');
+  const typeTenSeconds = async () => {
+    for (let key = 0; key < 10; key++) {
+      retype(ana, 'See', '', 'e');
+      await pass(1000);
+    }
+  };
+  await typeTenSeconds();
+  expect(bo!.text()).toContain('[plan](www.f.org)');
+  // Both devices have inserted the bracket, and a second repair deletes one.
+  await typeTenSeconds();
+  expect(bo!.text()).toMatch(/^Se+ \[\nmap\]\(www.e.org\)\n\nRead it \n\[plan\]\(www.f.org\)$/);
+});
+
+test('[MERGE5] a link across three lines is not repaired in part while someone types in the second', async () => {
+  const { pages, pass, settle } = await connectedDevices(2, '[abc](www.e.org)');
+  const [ana, bo] = pages;
+  retype(bo, 'b', '', '\n');
+  retype(bo, 'a', '', '\n');
+  retype(ana, '', '', 'See ');
+  await pass(1000);
+  for (let key = 0; key < 8; key++) {
+    retype(ana, 'b', '', 'b');
+    await pass(1000);
+  }
+  expect((await settle()).text).toBe('See [a](www.e.org)\n[bbbbbbbbb](www.e.org)\n[c](www.e.org)');
+});
+
 test.for([0, 1])(
   '[MERGE7] the words of person %i stay on their line without an open editor',
   async typist => {

@@ -91,9 +91,8 @@ export function repairMarkup(
   const restored = restoreMarkup({ units, deleted, roles, survives });
   noteLostLinks(shown, roles, restored, repair);
   for (const change of changesTo(shown, restored, from)) {
-    repair.linkedLines.push(
-      ...splitPairs.filter(([open, close]) => open <= change.from && change.from <= close),
-    );
+    for (const [open, close] of splitPairs)
+      if (open <= change.from && change.from <= close) repair.linkedLines.push([open, change.from, close]);
     const replaced = shown.slice(change.from - from, change.to - from).filter(({ at }) => !leaving.has(at));
     // A version that leaves the text keeps its place, on the line before a new break.
     const at = change.insert.startsWith('\n') && leaving.has(change.to - 1) ? change.to : change.from;

@@ -124,8 +124,8 @@ export class Repair {
   readonly displaced: { readonly char: Char; readonly text: string }[] = [];
   /** The first character of each longer rival. */
   readonly rivals: Char[] = [];
-  /** Positions on lines that are repaired together or not at all: a moved line's two places, or a pair's delimiters. */
-  readonly linkedLines: (readonly [number, number])[] = [];
+  /** Positions on lines that are repaired together or not at all: a moved line's two places, or those that a pair spans. */
+  readonly linkedLines: (readonly number[])[] = [];
   /** The characters at the old places of those lines, which no other repair should compare. */
   readonly followed = new Set<OpId>();
   /** Prose that follows its moved line, to behind the character `place`. */

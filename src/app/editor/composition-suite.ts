@@ -106,6 +106,7 @@ export function compositionSuite(open: typeof openEditor, preview: Extension): v
 
   const table = '| A |\n| - |\n';
   const cases = [
+    ['a\n‸\nb\n\n- [ ] c‸\n', ['xyz'], 'a\nxyz\n'],
     ['- [ ] a\n‸\nb', ['few', ' ', 'more'], '- [ ] a\nfew more\nb'],
     ['- a\n\n‸\n\n- b', ['few'], '- a\n\nfew\n\n- b'],
     ['> a\n‸\nb', ['few'], '> a\nfew\nb'],
@@ -119,7 +120,6 @@ export function compositionSuite(open: typeof openEditor, preview: Extension): v
     ['_a_‸', ['bc'], '*a*bc'],
     ['- [ ] ‸', ['ab', ' ', 'cd'], '- [ ] ab cd'],
     ['‸', ['Chef', '*', 'in'], 'Chef\\*in'],
-    ['a\n‸\nb\n\n- [ ] c‸\n', ['xyz'], 'a\nxyz\n'],
     ['a\n‸\n- b‸c\n- d', ['xyz'], 'a\nxyzc\n- d'],
     [`${table}‸`, ['ab'], `${table}\nab`],
     [`${table}| ‸ |`, ['^', 'ab', ' ', 'cd'], `${table}| **ab cd** |`],
@@ -129,7 +129,7 @@ export function compositionSuite(open: typeof openEditor, preview: Extension): v
   for (const [n, [marked, parts, result]] of cases.entries())
     test(
       `keys and composition both write ${JSON.stringify(result)}`,
-      { tags: n === 0 ? [] : ['rest'] },
+      { tags: n < 2 ? [] : ['rest'] },
       async () => {
         expect([await written(marked, parts, false), await written(marked, parts, true)]).toEqual([
           result,

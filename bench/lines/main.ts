@@ -48,8 +48,9 @@ const keysFor = (option: 'keys' | 'history') =>
 
 async function measureJoining(setting: Setting, guests: Browser, runs: number): Promise<void> {
   const keys = keysFor('keys');
-  const [theirs, usual, bare] = await Promise.all([
+  const [theirs, usual, relayed, bare] = await Promise.all([
     yWebrtcRoom(setting, keys),
+    peerloomRoom(setting, keys, { hasMailbox: true }),
     peerloomRoom(setting, keys, { hasMailbox: true }),
     peerloomRoom(setting, keys, { hasMailbox: false }),
   ]);
@@ -57,17 +58,16 @@ async function measureJoining(setting: Setting, guests: Browser, runs: number): 
     { subject: 'invitation', library: 'y-webrtc', room: theirs },
     { subject: 'invitation', library: 'peerloom', room: usual },
     { subject: 'invitation, no mailbox', library: 'peerloom', room: bare },
-    { subject: 'invitation, no UDP', library: 'peerloom', room: usual, blocksUdp: true },
+    { subject: 'invitation, no UDP', library: 'peerloom', room: relayed, blocksUdp: true },
   ]);
 }
 
 async function measureLanguages(setting: Setting, guests: Browser, runs: number): Promise<void> {
   const roomOf = (checkout: string) =>
     peerloomRoom({ ...setting, checkout }, keysFor('keys'), { hasMailbox: true });
-  const room = await roomOf(setting.checkout);
   const cases: JoinCase[] = [
-    { subject: 'in English', library: 'peerloom', room },
-    { subject: 'in German', library: 'peerloom', room, locale: 'de-DE' },
+    { subject: 'in English', library: 'peerloom', room: await roomOf(setting.checkout) },
+    { subject: 'in German', library: 'peerloom', room: await roomOf(setting.checkout), locale: 'de-DE' },
   ];
   if (values.beside !== undefined)
     cases.push({
@@ -81,6 +81,7 @@ async function measureLanguages(setting: Setting, guests: Browser, runs: number)
 interface JoinCase {
   readonly subject: string;
   readonly library: string;
+  /** Not shared with another case: each guest adds a writer, whose log the next one has to load. */
   readonly room: Room;
   readonly blocksUdp?: boolean;
   readonly locale?: string;

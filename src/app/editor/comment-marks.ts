@@ -175,7 +175,7 @@ export function commentMarks(
 
   const comment = (view: EditorView): boolean => {
     if (view.state.readOnly) return true;
-    showHeld(page, view);
+    showHeld(view);
     const { main } = view.state.selection;
     const thread = main.empty ? threadAt(view.state, main.head) : undefined;
     const stretch = stretchOf(view.state);

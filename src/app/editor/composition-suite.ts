@@ -86,6 +86,20 @@ export function compositionSuite(open: typeof openEditor, preview: Extension): v
     await both(page, shown, after);
   });
 
+  test.each([
+    ['directly before it', '', 1, 1, ' X ', 'a X **yz**'],
+    ['behind the space before it', 'b ', 7, 7, 'X', 'a**b** X**yz**'],
+    ['over the pair that it continues', 'b ', 1, 6, 'X', 'aX **yz**'],
+  ])('a composed word alone is bold when somebody writes %s', async (_, keys, from, to, insert, after) => {
+    const { page, shown } = write('a|', preview);
+    await press('Mod-b');
+    for (const key of keys) await commit(key);
+    await compose('y', 'yz');
+    page.receive([{ from, to, insert }], ana);
+    await commit('yz');
+    await both(page, shown, after);
+  });
+
   /** `‸` marks the selection, and `^` is Ctrl+B. */
   async function written(marked: string, parts: readonly string[], isComposed: boolean): Promise<string> {
     const { page, view } = write('|', preview);

@@ -235,7 +235,7 @@ export function openEditor(options: PageEditorOptions): PageEditor {
     },
     readThread: (thread, reveal) => view.dispatch(reading(view.state, thread, reveal)),
     reveal: (from, to) => {
-      showHeld(page, view);
+      showHeld(view);
       const { length } = view.state.doc;
       const [anchor, head] = [Math.min(from, length), Math.min(to, length)];
       view.dispatch({

@@ -96,13 +96,13 @@ function reportSelectionTo(page: BoundText): Extension {
 }
 
 /** Missing if a view has ended and its state is only the text: see steady-view.ts. */
-const isBound = Facet.define<true, boolean>({ combine: values => values.length > 0 });
+const boundPage = Facet.define<BoundText, BoundText | undefined>({ combine: ([page]) => page });
 
 /**
  * What an editor's state knows of its page: what is held back.
  */
 export const boundTo = (page: BoundText): Extension => [
-  isBound.of(true),
+  boundPage.of(page),
   heldChanges,
   composition,
   reportSelectionTo(page),
@@ -145,9 +145,10 @@ function show(
 /**
  * Makes the editor show everything that its page has, for code that needs the same places in both.
  */
-export function showHeld(page: BoundText, view: EditorView): void {
+export function showHeld(view: EditorView): void {
+  const page = view.state.facet(boundPage);
   const held = heldOf(view.state);
-  if (held !== undefined) show(page, view, held.changes, held.author);
+  if (page !== undefined && held !== undefined) show(page, view, held.changes, held.author);
 }
 
 /** Drawing a page after each pack costs as much as unpacking it, so that waits for a pause this long. */
@@ -166,7 +167,7 @@ export function showFrom(page: BoundText, view: EditorView): () => void {
     clearTimeout(unpacking);
     unpacking = undefined;
     // The view that replaces this one begins with everything that the page has.
-    if (!view.state.facet(isBound)) return;
+    if (view.state.facet(boundPage) === undefined) return;
     // One step of a replica can apply several batches before it reports the first.
     if (import.meta.env.DEV) queueMicrotask(() => isEnded || assertEqual(view.state, page));
     const { doc } = view.state;
@@ -191,7 +192,7 @@ export function showFrom(page: BoundText, view: EditorView): () => void {
     if (held === undefined) return;
     composing?.wait(
       ({ from, to }) => heldOf(view.state)?.changes.touchesRange(from, to) !== false,
-      () => showHeld(page, view),
+      () => showHeld(view),
     );
   };
   const showCursors = (): void => {
@@ -210,7 +211,7 @@ export function showFrom(page: BoundText, view: EditorView): () => void {
 
 /** Only in development: an editor that differs from its page must not go on writing. */
 function assertEqual(state: EditorState, page: BoundText): void {
-  if (!state.facet(isBound)) return;
+  if (state.facet(boundPage) === undefined) return;
   const length = heldOf(state)?.changes.newLength ?? state.doc.length;
   assert(length === page.text().length, 'the editor and its page hold texts of different lengths');
 }

@@ -15,7 +15,7 @@ function revert(
   which: 'undo' | 'redo',
   view: EditorView,
 ): boolean {
-  showHeld(page, view);
+  showHeld(view);
   const changes = step(which);
   const last = changes.at(-1);
   // Marks may have changed even if the text has not.

@@ -36,7 +36,12 @@ export const composed: StateField<Composed | undefined> = StateField.define<Comp
     if (!isComposed(transaction)) {
       if (word === undefined || transaction.annotation(Transaction.remote) !== true) return undefined;
       const from = changes.mapPos(word.from, 1);
-      return { ...word, from, to: Math.max(from, changes.mapPos(word.to, -1)) };
+      const to = Math.max(from, changes.mapPos(word.to, -1));
+      const { undecided } = word;
+      // Someone else's text must not take the word's styles.
+      return undecided && changes.touchesRange(word.from - undecided.length, word.from) !== false
+        ? { ...word, from, to, undecided: { ...undecided, length: 0 } }
+        : { ...word, from, to };
     }
     const step = extentOf(changes);
     const known = startState.field(typing);

@@ -9,7 +9,9 @@ import {
   type TransactionSpec,
 } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
+import { showHeld } from '../../../space/codemirror/binding.ts';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
+import { heldOf } from '../../../space/codemirror/held-changes.ts';
 import { wordsFrom } from '../block-marks.ts';
 import { completeEdit, extentOf, isVerbatim, regionAround, type Completion } from './complete-edit.ts';
 import { asOneKey, editContextOf, composed, endComposed, isComposed, onComposition } from './composed.ts';
@@ -178,11 +180,16 @@ function complete(transaction: Transaction): TransactionSpec[] {
 /** Does for a composed word what would have been done for its keys. */
 function completeComposition(view: EditorView): void {
   const typed = asOneKey(view.state);
-  if (typed !== undefined && !view.compositionStarted)
-    view.dispatch(
-      { effects: endComposed.of(null), annotations: isComplete.of(true), userEvent: 'input.complete' },
-      ...complete(typed),
-    );
+  if (typed === undefined || view.compositionStarted) return;
+  const completion = view.state.update(
+    { effects: endComposed.of(null), annotations: isComplete.of(true), userEvent: 'input.complete' },
+    ...complete(typed),
+  );
+  // Markup is written for the page's line, including the edits that were held back meanwhile.
+  if (completion.docChanged && heldOf(view.state) !== undefined) {
+    showHeld(view);
+    completeComposition(view);
+  } else view.dispatch(completion);
 }
 
 /** For a button that is pressed while the keyboard still composes. Losing the focus commits the word. */

@@ -9,12 +9,7 @@ import type { BoundText } from './bound-text.ts';
 import { fromPage, showHeld } from './binding.ts';
 import { composedChanges } from './text-changes.ts';
 
-function revert(
-  page: BoundText,
-  step: BoundText['revert'],
-  which: 'undo' | 'redo',
-  view: EditorView,
-): boolean {
+function revert(step: BoundText['revert'], which: 'undo' | 'redo', view: EditorView): boolean {
   showHeld(view);
   const changes = step(which);
   const last = changes.at(-1);
@@ -30,8 +25,8 @@ function revert(
 }
 
 export function undoOf(page: BoundText, step: BoundText['revert'] = which => page.revert(which)): Extension {
-  const undo: Command = view => revert(page, step, 'undo', view);
-  const redo: Command = view => revert(page, step, 'redo', view);
+  const undo: Command = view => revert(step, 'undo', view);
+  const redo: Command = view => revert(step, 'redo', view);
   return [
     keymap.of([
       { key: 'Mod-z', run: undo, preventDefault: true },
@@ -46,7 +41,7 @@ export function undoOf(page: BoundText, step: BoundText['revert'] = which => pag
           event.inputType === 'historyUndo' ? 'undo' : event.inputType === 'historyRedo' ? 'redo' : undefined;
         if (which === undefined) return false;
         event.preventDefault();
-        revert(page, step, which, view);
+        revert(step, which, view);
         return true;
       },
     }),

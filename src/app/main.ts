@@ -6,8 +6,7 @@ import { arrive } from './runtime/arrival.ts';
 import { appRoot } from './session/app-root.ts';
 import { load, preload } from './chunks.ts';
 import { importChunk } from '../ui/import-chunk.ts';
-import { numberFormat } from '../ui/intl-cache.ts';
-import { loadLanguage } from '../ui/language.ts';
+import { loadLanguage, loadLocaleData } from '../ui/language.ts';
 
 const root = document.querySelector<HTMLElement>('#app') ?? document.body;
 
@@ -37,10 +36,9 @@ async function main(): Promise<void> {
   }
   const starting = import('./start.ts');
   if (arrival.type === 'opening') preload('editor');
-  // A process's first number format reads the browser's locale data, for some 40 ms on a slow device.
-  // The first screen needs one, so it is made while the chunks load.
+  // The first screen formats a number, and this thread is idle while the chunks load.
   await language;
-  numberFormat();
+  loadLocaleData();
   const { start } = await starting;
   start(root, arrival);
 }

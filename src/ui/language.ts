@@ -65,3 +65,8 @@ export async function loadLanguage(): Promise<void> {
   current = { language, locale: pickLocale(language, navigator.language), catalogue };
   document.documentElement.lang = current.locale;
 }
+
+/** A process's first number format makes the browser read its locale data, for some 40 ms on a slow device. */
+export function loadLocaleData(): void {
+  void new Intl.NumberFormat(current.locale).format(0);
+}

@@ -186,6 +186,7 @@ function completeComposition(view: EditorView): void {
     ...complete(typed),
   );
   // Markup is written for the page's line, including the edits that were held back meanwhile.
+  // Nothing is held after `showHeld`, so the second call dispatches.
   if (completion.docChanged && heldOf(view.state) !== undefined) {
     showHeld(view);
     completeComposition(view);

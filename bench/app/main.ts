@@ -38,7 +38,7 @@ const { values } = parseArgs({
     'per-batch': { type: 'string', default: '1' },
     cards: { type: 'string', default: '1000' },
     cpus: { type: 'string' },
-    only: { type: 'string', default: 'visit,key,page,table,board' },
+    only: { type: 'string', default: 'visit,key,page,table,lines,board' },
   },
 });
 const runs = wholeOption('runs', values.runs);
@@ -133,6 +133,37 @@ async function compareTable(table: Profile, plain: Profile): Promise<void> {
   );
 }
 
+/** Keys at the end of 2,000 lines without a blank one, beside the same keys after 50 lines. */
+async function compareLines(long: Profile, short: Profile): Promise<void> {
+  const kinds = {
+    'prose with bold': (n: number) =>
+      `On day ${n} the committee **met again** and went through the accounts.`,
+    'a checklist': (n: number) =>
+      `- [${n % 3 === 0 ? 'x' : ' '}] Ask member ${n} about the **boat house** key`,
+  };
+  const typed =
+    '\nWe agreed on this: fees stay as they are, for now.\nThe next meeting is in May (at the hall).';
+  for (const [kind, lineOf] of Object.entries(kinds)) {
+    const side = (profile: Profile, length: number) => async () => {
+      const insert = `# Report\n\n${Array.from({ length }, (_, n) => lineOf(n)).join('\n')}`;
+      await profile.write([{ from: 0, to: 0, insert }], perBatch);
+      await profile.reopen(insert);
+      const ms = await profile.scriptMsPerKey(typed, insert.length);
+      const drawn = await profile.drawn();
+      if (drawn.includes('**') || !drawn.includes('(at the hall).'))
+        throw new Error('the page is drawn wrongly');
+      return ms;
+    };
+    await compare(
+      `2,000 lines of ${kind}`,
+      'script a key',
+      1.3,
+      [side(long, 2000), side(short, 50)],
+      '50 lines',
+    );
+  }
+}
+
 warnWhenBusy();
 await buildApp();
 const site = await serveBare();
@@ -156,6 +187,8 @@ try {
   if (wanted.includes('key')) await compareKeys(await Profile.open(browser, url), bare);
   if (wanted.includes('table'))
     await compareTable(await Profile.open(browser, url), await Profile.open(browser, url));
+  if (wanted.includes('lines'))
+    await compareLines(await Profile.open(browser, url), await Profile.open(browser, url));
   if (wanted.includes('page')) await comparePages(await Profile.open(browser, url), bare);
 } finally {
   await browser.close();

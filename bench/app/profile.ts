@@ -162,6 +162,26 @@ export class Profile {
     return times;
   }
 
+  /** Types `text` at this position. Returns the page's script time for each key, in ms. */
+  async scriptMsPerKey(text: string, position: number): Promise<number> {
+    const session = await this.#page.context().newCDPSession(this.#page);
+    await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+    const scriptMs = async (): Promise<number> => {
+      const { metrics } = await session.send('Performance.getMetrics');
+      return 1000 * (metrics.find(({ name }) => name === 'ScriptDuration')?.value ?? NaN);
+    };
+    await this.#page.evaluate(at => (globalThis as unknown as InPage).appRecorder.focusAt(at), position);
+    await wait(settleMs);
+    const before = await scriptMs();
+    await this.#page.keyboard.type(text, { delay: keyIntervalMs });
+    return ((await scriptMs()) - before) / text.length;
+  }
+
+  /** The text of the lines that the editor has drawn. */
+  drawn(): Promise<string> {
+    return this.#page.locator('.cm-content').innerText();
+  }
+
   /** Moves the table's row at this position, which gives all its cells labels. */
   async moveRow(position: number): Promise<void> {
     await this.#page.evaluate(at => (globalThis as unknown as InPage).appRecorder.focusAt(at), position);

@@ -97,9 +97,9 @@ describe('what a page takes', () => {
 });
 
 test.each([
-  ['a paragraph', 'a\n'],
+  ['a paragraph with an open bracket in each line', '[a\n'],
   ['a table', '| a | b |\n|---|---|\n'],
-  ['a quote', '> said\n'],
+  ['a quote with an open star in each line', '> *said\n'],
 ])(
   '%s of any length is read in stretches, so that a key has one of them read again',
   { tags: 'rest' },

@@ -14,6 +14,7 @@ import { escapeWords } from '../../space/pages/escape.ts';
 import { pictureAddress } from '../clipboard/clip.ts';
 import { isBeside } from '../documents/file-names.ts';
 import type { Piece } from '../documents/incoming.ts';
+import { longParagraphs } from '../../workspace/text/syntax/long-paragraphs.ts';
 
 export interface Referred {
   readonly pieces: readonly Piece[];
@@ -70,7 +71,7 @@ const wikiLinks: MarkdownConfig = {
     },
   ],
 };
-const markdown = parser.configure(wikiLinks);
+const markdown = parser.configure([wikiLinks, longParagraphs]);
 const parseInline = markdown.parseInline.bind(markdown);
 markdown.parseInline = (text, offset) => (text.length > inlineUnitsMax ? [] : parseInline(text, offset));
 

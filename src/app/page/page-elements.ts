@@ -9,6 +9,7 @@ import { appendInline, appendLines, noteSign, type Source } from '../editor/prev
 import { tableElement } from '../editor/preview/table-dom.ts';
 import { footnoteName } from '../../workspace/text/syntax/footnotes.ts';
 import { definitionsOf } from '../../workspace/text/syntax/link-targets.ts';
+import { nextPiece } from '../../workspace/text/syntax/long-paragraphs.ts';
 
 export interface Block {
   /** Where its text begins. */
@@ -114,9 +115,30 @@ function withDirection(name: string): HTMLElement {
   element.dir = 'auto';
   return element;
 }
+
+/** The blocks in a node. A long paragraph is one block, from its first piece `node` to the end of its last. */
+function blocksIn(parent: SyntaxNode, text: string): { node: SyntaxNode; to: number }[] {
+  const blocks: { node: SyntaxNode; to: number }[] = [];
+  for (let node = parent.firstChild; node !== null;) {
+    let last = node;
+    for (let next = nextPiece(last, text); next; next = nextPiece(last, text)) last = next;
+    blocks.push({ node, to: last.to });
+    node = last.nextSibling;
+  }
+  return blocks;
+}
+
+function appendWords(element: HTMLElement, node: SyntaxNode, making: Making): void {
+  appendInline(element, node, making);
+  for (let piece = nextPiece(node, making.text); piece; piece = nextPiece(piece, making.text)) {
+    appendLines(element, '\n');
+    appendInline(element, piece, making);
+  }
+}
+
 function withWords(name: string, node: SyntaxNode, making: Making): HTMLElement {
   const element = withDirection(name);
-  appendInline(element, node, making);
+  appendWords(element, node, making);
   // What parted the words from a mark before or below them.
   while (element.lastChild instanceof HTMLBRElement) element.lastChild.remove();
   const { firstChild: first, lastChild: last } = element;
@@ -131,8 +153,8 @@ function withBlocks(name: string, node: SyntaxNode, making: Making): HTMLElement
   if (element instanceof HTMLOListElement) element.start = parseInt(text.slice(node.from, node.from + 9), 10);
   const list = node.name === 'ListItem' ? node.parent : null;
   const isTight = list !== null && !hasGaps(list, text);
-  for (let child = node.firstChild; child !== null; child = child.nextSibling)
-    if (isTight && child.name === 'Paragraph') appendInline(element, child, making);
+  for (const { node: child } of blocksIn(node, text))
+    if (isTight && child.name === 'Paragraph') appendWords(element, child, making);
     else {
       const inner = make(child, making);
       if (inner !== undefined) element.append(inner);
@@ -191,10 +213,8 @@ export function blocksOf(source: Source, before: readonly Block[] = []): Block[]
     [...definitions.titles],
     [...definitions.footnotes],
   ]);
-  const nodes: SyntaxNode[] = [];
-  for (let node = tree.topNode.firstChild; node !== null; node = node.nextSibling)
-    if (isShown(node, text)) nodes.push(node);
-  const texts = nodes.map(({ from, to }) => text.slice(from, to));
+  const nodes = blocksIn(tree.topNode, text).filter(({ node }) => isShown(node, text));
+  const texts = nodes.map(({ node, to }) => text.slice(node.from, to));
   const isSame = (at: number): boolean => {
     const [block, now] = [before.at(at), texts.at(at)];
     return block !== undefined && block.text === now && (block.defined === defined || !now.includes('['));
@@ -204,7 +224,7 @@ export function blocksOf(source: Source, before: readonly Block[] = []): Block[]
   while (first < most && isSame(first)) first++;
   let last = 0;
   while (last < most - first && isSame(-1 - last)) last++;
-  return nodes.map((node, n) => {
+  return nodes.map(({ node }, n) => {
     const { from } = node;
     const known = n < first ? before[n] : n < nodes.length - last ? undefined : before.at(n - nodes.length);
     if (known !== undefined) return { ...known, from, defined };

@@ -1,7 +1,7 @@
 /** Keys act on the words, not on the markup beside the caret. These bindings move the caret past it, and leave the key to the usual ones. */
 import { Prec, type Extension } from '@codemirror/state';
 import { keymap, type Command, type EditorView } from '@codemirror/view';
-import { inlineUnitsMax } from '../../../workspace/text/syntax/parser.ts';
+import { isInlineParsed } from '../../../workspace/text/syntax/parser.ts';
 import { isVerbatim } from './complete-edit.ts';
 import { fenceOf, isRow } from './layout.ts';
 import { readInline } from './read.ts';
@@ -11,8 +11,7 @@ import { emphasisAt, setTyping, typing } from './typing-state.ts';
 function lineAtCaret({ state }: EditorView) {
   const { main } = state.selection;
   const { from, text } = state.doc.lineAt(main.head);
-  if (!main.empty || state.readOnly || text.length > inlineUnitsMax || isVerbatim(state, main))
-    return undefined;
+  if (!main.empty || state.readOnly || !isInlineParsed(text) || isVerbatim(state, main)) return undefined;
   const units = unitsOf(text);
   return { from, units, at: main.head - from, ...readInline(units) };
 }

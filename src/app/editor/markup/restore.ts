@@ -1,10 +1,10 @@
 /** Makes edited or merged Markdown parse as its characters' roles say. It deletes and inserts only markup and line breaks. */
-import { inlineUnitsMax } from '../../../workspace/text/syntax/parser.ts';
+import { isInlineParsed } from '../../../workspace/text/syntax/parser.ts';
 import { stylesOf } from './delimiters.ts';
 import { layoutOf, passagesOf } from './layout.ts';
 import { escapeLineStarts, removeObstacles, restoreFences, restorePrefixes } from './restore-blocks.ts';
 import { restoreInline } from './restore-inline.ts';
-import { linesOf, spanOf, type Roles, type Span, type Styles, type Unit } from './roles.ts';
+import { linesOf, spanOf, textOf, type Roles, type Span, type Styles, type Unit } from './roles.ts';
 
 export interface Damaged {
   /** Whole lines, with the characters that have just been deleted. */
@@ -58,7 +58,7 @@ export function restoreMarkup({
   for (const standIn of passagesOf(layoutOf([...standIns.keys()]))) {
     const passage = standIn.map(unit => standIns.get(unit) ?? unit);
     // The parser finds no delimiter in a longer one.
-    const restored = passage.length < 0.9 * inlineUnitsMax ? restoreInline(passage, roles, styles) : passage;
+    const restored = isInlineParsed(textOf(passage), 0.9) ? restoreInline(passage, roles, styles) : passage;
     if (restored === passage) continue;
     const lines = linesOf(restored);
     for (const unit of passage) replaced.set(unit, []);

@@ -13,22 +13,31 @@ import { addresses } from './addresses.ts';
 import { footnotes } from './footnotes.ts';
 import { findFrontMatter, frontMatter } from './front-matter.ts';
 import { innerBrackets } from './inner-brackets.ts';
+import { longParagraphs } from './long-paragraphs.ts';
 import { steadyParse } from './steady-parse.ts';
 
 /**
  * Quotes in lists in quotes, deeper than anybody reads. Code that walks a deeper tree would fail.
  */
 const nestingMax = 40;
+/** Each level is a list and an item. */
+export const listDepthMax = nestingMax / 2 - 1;
 /**
- * A longer paragraph or table continues as a new one. While somebody types in one, all of it is
- * parsed again: with two million short lines that takes 400 ms per key.
+ * A longer table, or a paragraph that has no end of a piece (long-paragraphs.ts), continues as a new one. While somebody
+ * types in one, all of it is parsed again: with two million short lines that takes 400 ms per key.
  */
 const leafUnitsMax = 64_000;
+const inlineUnitsMax = 96_000;
+const inlineSignsMax = 16_000;
+
 /**
- * A longer paragraph is treated as plain words. Its inner marks are parsed all at once, which in
- * the worst case takes time in the square of its length.
+ * Text with more signs, or a longer line, is treated as plain words. Inline marks are parsed all at once, which in the
+ * worst case takes time in the square of their number. `share`: of those bounds, for text that is about to grow.
  */
-export const inlineUnitsMax = 16_000;
+export const isInlineParsed = (text: string, share = 1): boolean =>
+  text.length <= share * inlineSignsMax ||
+  (text.length <= share * inlineUnitsMax &&
+    text.length - text.replace(/[\\`*_~[\]()<&:@]/g, '').length <= share * inlineSignsMax);
 
 const bounded: MarkdownConfig = {
   parseBlock: [
@@ -77,7 +86,7 @@ export function pageParser(more: MarkdownConfig = {}): MarkdownParser {
   const made = parser.configure([
     [Table, TaskList, Strikethrough, addresses],
     [frontMatter, footnotes, innerBrackets],
-    bounded,
+    [bounded, longParagraphs],
     more,
   ]);
   findFrontMatter(made);
@@ -85,7 +94,7 @@ export function pageParser(more: MarkdownConfig = {}): MarkdownParser {
   made.createParse = (input, ...rest) => steadyParse(createParse(withoutReturns(input), ...rest));
   const parseInline = made.parseInline.bind(made);
   made.parseInline = (text, offset) =>
-    text.length > inlineUnitsMax || !inlineSign.test(text) ? [] : parseInline(text, offset);
+    inlineSign.test(text) && isInlineParsed(text) ? parseInline(text, offset) : [];
   return made;
 }
 

@@ -120,7 +120,7 @@ describe('formatted text', () => {
       '- one\n- two\n- three',
     ],
     ['a list behind an item', '- one¦', '<ul><li>two</li></ul>', '- one\n- two'],
-    ['paragraphs in an item', '- ¦', '<p><b>a</b></p><p>b</p>', '- **a**\n\n  b'],
+    ['paragraphs in an item', '- ¦', '<p><b>a</b></p><p>b</p>', '- **a**\n- b'],
     ['paragraphs in a quote', '> ¦', '<p><b>a</b></p><p>b</p>', '> **a**\n>\n> b'],
     [
       'a table under a line',

@@ -15,7 +15,7 @@ import type { SyntaxNode } from '@lezer/common';
 import { wordsFrom } from './block-marks.ts';
 import { nested } from './list-nesting.ts';
 import { isEmptyLine } from './markup/layout.ts';
-import { listItemAt, numberAfter, type ListItem } from './list-model.ts';
+import { listItemAt, nextMarks } from './list-model.ts';
 import { marksOf } from '../../workspace/text/line-marks.ts';
 import { hasRemoteCaret } from '../../space/codemirror/remote-cursors.ts';
 
@@ -29,16 +29,10 @@ function around(state: EditorState, at: number, name: string): SyntaxNode | unde
 
 /** Whether the items of the list at this place have an empty line between them. */
 function isLoose(state: EditorState, at: number): boolean {
-  const [first, second] = around(state, at, 'ListItem')?.parent?.getChildren('ListItem') ?? [];
-  if (first === undefined || second === undefined) return false;
+  let second = around(state, at, 'ListItem')?.parent?.firstChild?.nextSibling;
+  while (second?.name === 'QuoteMark') second = second.nextSibling;
+  if (!second) return false;
   return isEmpty(state.doc.line(state.doc.lineAt(second.from).number - 1));
-}
-
-/** What the item after this one begins with. */
-function nextMarks(item: ListItem): string {
-  const { quotes, indent, sign, number, box } = item.marks;
-  const next = number === undefined ? sign : String(numberAfter(item)) + sign.slice(-1);
-  return quotes + indent + next + ' '.repeat(item.inner - item.indent - sign.length) + (box && '[ ] ');
 }
 
 /** The caret, if it is the only one, and not in code. `mayReplace`: a selection within a line counts too. */

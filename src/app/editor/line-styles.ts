@@ -10,7 +10,7 @@ import {
 import { wordsFrom } from './block-marks.ts';
 import { letGo } from './preview/touch.ts';
 import { marksOf } from '../../workspace/text/line-marks.ts';
-import { listItemAt } from './list-model.ts';
+import { listItemAt, listItemsAround } from './list-model.ts';
 
 export const lineMarks = {
   text: '',
@@ -52,12 +52,18 @@ export function setLineStyle(state: EditorState, style: LineStyle): TransactionS
   } = state;
   const [first, last] = [doc.lineAt(main.from).number, doc.lineAt(Math.max(main.from, main.to - 1)).number];
   const specs: ChangeSpec[] = [];
+  // The further lines of a selected item stay part of it.
+  const items = isListStyle(style)
+    ? listItemsAround(doc, main).filter(({ line }) => line.number >= first)
+    : [];
+  const furtherLines = new Set(items.flatMap(({ more }) => more.map(({ number }) => number)));
   for (let number = first; number <= last; number++) {
     const line = doc.line(number);
     const was = lineStyleOf(state, line);
     if (was === style || (line.length === 0 && first < last) || !isProse(state, line)) continue;
     // An item keeps its depth in another kind of list.
     const { quotes, indent } = marksOf(line.text);
+    if (furtherLines.has(number) && indent !== '') continue;
     const kept = [was, style].every(isListStyle) ? quotes.length + indent.length : 0;
     // Markdown would count a paragraph directly below an item to that item.
     const isBelowItem =

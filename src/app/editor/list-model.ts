@@ -47,19 +47,27 @@ export const signWidthOf = ({ sign, gap, box, words }: LineMarks): number =>
 export const continuesList = (above: LineMarks | undefined, { sign }: LineMarks): boolean =>
   above?.sign.at(-1) === sign.at(-1);
 
-/** Bounds the work of one key. */
+/** Bounds the work of one key in a numbered list, whose first item decides every number. */
 const linesMax = 2000;
+/** So many lines of prose, or outermost bullets, are all the context that an edit of a list needs. */
+const contextMax = 20;
 
-/** The next line in this direction that no list reaches across. */
+/** The next line in this direction that no list reaches across, or beyond which a list has no bearing on `at`. */
 function edgeOf(doc: Text, at: number, step: 1 | -1): number {
   const start = doc.lineAt(at).number;
   let number = start;
+  let proseLines = 0;
+  let bullets = 0;
   while (number !== (step < 0 ? 1 : doc.lines) && Math.abs(number - start) < linesMax) {
     number += step;
     const { text } = doc.line(number);
-    const isAtMargin = /^[^\s>]/.test(text) && marksOf(text).sign === '';
+    const { sign, indent, quotes } = marksOf(text);
+    const isAtMargin = /^[^\s>]/.test(text) && sign === '';
     if (isAtMargin && fenceOf(text) !== undefined) return number - step;
     if (isAtMargin && number > 1 && doc.line(number - 1).length === 0) break;
+    proseLines = sign === '' && indent === '' && text !== '' ? proseLines + 1 : 0;
+    if (sign.length === 1 && quotes + indent === '') bullets++;
+    if (proseLines > contextMax || bullets > contextMax) break;
   }
   return number;
 }
@@ -126,6 +134,13 @@ export const listItemAt = (doc: Text, line: Line): ListItem | undefined =>
 /** The number of an item that follows `previous`. */
 export const numberAfter = (previous: ListItem | undefined): number =>
   previous?.marks.number === undefined ? 1 : previous.list.start + previous.index + 1;
+
+/** What the item that is `distance` places after this one begins with. */
+export function nextMarks(item: ListItem, distance = 1): string {
+  const { quotes, indent, sign, number, box } = item.marks;
+  const next = number === undefined ? sign : String(numberAfter(item) + distance - 1) + sign.slice(-1);
+  return quotes + indent + next + ' '.repeat(item.inner - item.indent - sign.length) + (box && '[ ] ');
+}
 
 /** Moves a line by some columns. It changes only blanks that come or go, so it merges with others' edits of the line. */
 export function shifted({ from, text }: Line, by: number): ChangeSpec {

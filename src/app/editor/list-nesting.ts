@@ -1,5 +1,6 @@
 /** Indents and outdents list items, with all that they contain. */
 import type { ChangeSpec, Text } from '@codemirror/state';
+import { listDepthMax } from '../../workspace/text/syntax/parser.ts';
 import { itemOf, listItemsAround, numberAfter, renumbered, shifted } from './list-model.ts';
 
 /**
@@ -14,10 +15,10 @@ export function nested(doc: Text, first: number, last: number, deeper: boolean):
   if (indent === undefined || indent === item.indent) return [];
   const to = Math.max(item.to, (itemOf(items, doc.line(last)) ?? doc.line(last)).to);
   let number = numberAfter(deeper ? items.findLast(({ parent }) => parent === item.previous) : item.parent);
-  return items
-    .filter(({ line }) => item.line.from <= line.from && line.to <= to)
-    .map(moved => [
-      [moved.line, ...moved.more].map(line => shifted(line, indent - item.indent)),
-      moved.depth === item.depth ? renumbered(moved, number++) : [],
-    ]);
+  const all = items.filter(({ line }) => item.line.from <= line.from && line.to <= to);
+  if (deeper && all.some(({ depth }) => depth + 1 >= listDepthMax)) return [];
+  return all.map(moved => [
+    [moved.line, ...moved.more].map(line => shifted(line, indent - item.indent)),
+    moved.depth === item.depth ? renumbered(moved, number++) : [],
+  ]);
 }

@@ -32,7 +32,7 @@ import { InSight } from './in-sight.ts';
 import { rightToLeft } from './right-to-left.ts';
 import { markdownKeys } from './markdown-keys.ts';
 import { replaceText } from './replacements.ts';
-import { pageParser } from '../../workspace/text/syntax/parser.ts';
+import { listDepthMax, pageParser } from '../../workspace/text/syntax/parser.ts';
 import { markupFilter } from './markup/filter.ts';
 import { markupKeys } from './markup/keys.ts';
 import { boxOf } from './tasks.ts';
@@ -79,7 +79,6 @@ const lines: Readonly<Record<string, Decoration>> = Object.fromEntries(
   ]),
 );
 
-const listDepthMax = 5;
 const listLines = Array.from({ length: listDepthMax }, (_, i) =>
   Decoration.line({ class: `md-li md-li-${String(i + 1)}` }),
 );

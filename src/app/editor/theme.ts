@@ -4,11 +4,16 @@
  */
 import { EditorView } from '@codemirror/view';
 import { hueRules } from '../../ui/hues.ts';
+import { listDepthMax } from '../../workspace/text/syntax/parser.ts';
 
 /** The space beside the lines. It belongs to the text, so a click beside a line is a click on it. */
 export const side = 'max(var(--side, 24px), calc((100% - var(--measure)) / 2))';
 /** One step of a list: a box and the space behind it. */
 const step = 28;
+/** Deeper levels take smaller steps, so that the deepest still has room on a phone. */
+const fullStepsMax = 5;
+const indentOf = (depth: number): string =>
+  `calc(${String(Math.min(depth, fullStepsMax) * step)}px + ${String(Math.max(0, depth - fullStepsMax))} * min(${String(step)}px, 2.5%))`;
 
 export const theme = EditorView.theme({
   '& *': { boxSizing: 'border-box' },
@@ -60,9 +65,9 @@ export const theme = EditorView.theme({
 
   // The mark stands on the margin, and all lines of an item begin where the first one does.
   ...Object.fromEntries(
-    [1, 2, 3, 4, 5].map(depth => [
-      `.md-li-${String(depth)}`,
-      { paddingInlineStart: `${String(depth * step)}px` },
+    Array.from({ length: listDepthMax }, (_, n) => [
+      `.md-li-${String(n + 1)}`,
+      { paddingInlineStart: indentOf(n + 1) },
     ]),
   ),
   '.md-li': { textIndent: `-${String(step)}px` },

@@ -3,7 +3,8 @@
  * middle of a line would be no table, and a list behind the mark of an item a list in a list.
  */
 import type { EditorState, Text } from '@codemirror/state';
-import { marksOf } from '../../../workspace/text/line-marks.ts';
+import { escapeMarks, marksOf } from '../../../workspace/text/line-marks.ts';
+import { listItemAt, nextMarks } from '../list-model.ts';
 
 const kinds = {
   picture: /^\s*!\[[^\]]*\]\([^)]*\)$/,
@@ -54,6 +55,23 @@ function fittedInList(doc: Text, at: number, markdown: string): Fitted | undefin
   return { changes: { from: at, to: at, insert: `\n${items}` }, end: at + 1 + items.length };
 }
 
+/** Several plain lines that are pasted among the words of an item, as that item's text and further items. */
+export function asItems(doc: Text, at: number, markdown: string): string | undefined {
+  const line = doc.lineAt(at);
+  const lines = markdown.split('\n').filter(text => text.trim() !== '');
+  // Below a line of words only the number 1 begins a list, so "17. April" is words too.
+  const isWords = (text: string, n: number): boolean =>
+    kindOf(text) === 'words' || (n > 0 && (marksOf(text).number ?? 1) !== 1);
+  const isPlain = lines.length > 1 && lines.every(isWords);
+  const item = isPlain && at >= line.to - marksOf(line.text).words.length ? listItemAt(doc, line) : undefined;
+  return (
+    item &&
+    lines
+      .map((text, n) => (n === 0 ? text : `\n${nextMarks(item, n)}${escapeMarks(text.trimStart())}`))
+      .join('')
+  );
+}
+
 export function fitted(
   { doc }: EditorState,
   { from, to }: { readonly from: number; readonly to: number },
@@ -61,6 +79,8 @@ export function fitted(
 ): Fitted {
   const amongItems = from === to ? fittedInList(doc, from, markdown) : undefined;
   if (amongItems) return amongItems;
+  const items = asItems(doc, from, markdown);
+  if (items !== undefined) return { changes: { from, to, insert: items }, end: from + items.length };
   const lines = markdown.split('\n');
   const [first, last] = [kindOf(lines[0] ?? ''), kindOf(lines.at(-1) ?? '')];
   const line = doc.lineAt(from);

@@ -6,7 +6,7 @@ import { isVerbatim } from '../markup/complete-edit.ts';
 import { beginsLine } from '../markup/layout.ts';
 import { nextNumber } from '../markup/typed-text.ts';
 import { ownMarkdown } from './copy.ts';
-import { fitted, fittedInTable, hasBlockAtEdge } from './fitted.ts';
+import { asItems, fitted, fittedInTable, hasBlockAtEdge } from './fitted.ts';
 import { isInCode, isWithin } from './surroundings.ts';
 import { marksOf } from '../../../workspace/text/line-marks.ts';
 
@@ -55,8 +55,11 @@ function withTablesApart(state: EditorState, markdown: string): string {
   return before + markdown + after;
 }
 
+export const withItems = (state: EditorState, markdown: string): string =>
+  (isInCode(state) ? undefined : asItems(state.doc, state.selection.main.from, markdown)) ?? markdown;
+
 export function pasting(state: EditorState, data: DataTransfer): TransactionSpec {
-  const markdown = withTablesApart(state, markdownOfPaste(state, data));
+  const markdown = withItems(state, withTablesApart(state, markdownOfPaste(state, data)));
   if (markdown === '') return {};
   const { main } = state.selection;
   const how = { userEvent: 'input.paste', scrollIntoView: true };

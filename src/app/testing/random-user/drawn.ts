@@ -24,7 +24,7 @@ export function drawnIn(root: Element): Drawn {
     const sign = element.matches('li')
       ? line.number || '•'
       : (element.querySelector('.md-dot')?.textContent ?? '');
-    let depth = Number(/md-li-(\d)/.exec(element.className)?.[1] ?? 1) - 1;
+    let depth = Number(/md-li-(\d+)/.exec(element.className)?.[1] ?? 1) - 1;
     for (let outer = element.parentElement; outer; outer = outer.parentElement)
       if (outer.matches('li')) depth++;
     return '→'.repeat(depth) + (isTask ? '☐' : sign);

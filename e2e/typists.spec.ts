@@ -1,4 +1,5 @@
 /** People who type at the same time (docs/testing.md), in browsers of their own and in real time. */
+import type { Browser } from '@playwright/test';
 import { runScenario } from '../src/app/testing/random-user/run-scenario.ts';
 import { realPeers } from './random-user/real-peers.ts';
 import { expect, test } from './test.ts';
@@ -17,28 +18,55 @@ for (let seed = 1; seed <= 20; seed++)
     },
   );
 
+/** A tab of the released app in `archive` and one of today's, on one page with this text. */
+async function besideRelease(
+  browser: Browser,
+  startServer: (flags: string[], port: number) => Promise<unknown>,
+  archive: string,
+  text: string,
+  run: (old: Writer, today: Writer) => Promise<void>,
+): Promise<void> {
+  const port = await freePort();
+  const oldPort = await freePort();
+  const url = `http://localhost:${String(port)}`;
+  const oldUrl = `http://localhost:${String(oldPort)}`;
+  await startServer(['--origin', url, '--origin', oldUrl], port);
+  const app = await createSignalingServer({
+    distDir: releasedPath(archive, 'app'),
+    port: oldPort,
+    also: [url.replace('http', 'ws')],
+  });
+  try {
+    const old = await Writer.open(await browser.newContext(), oldUrl, 'Ana');
+    await old.page.keyboard.insertText(text);
+    const { hash } = new URL(await old.shareLink());
+    const today = await Writer.open(await browser.newContext(), `${url}/s${hash}`, 'Bo');
+    await allEqual([old, today], now => now === text);
+    await run(old, today);
+    expect([...old.errors, ...today.errors]).toEqual([]);
+  } finally {
+    await app.close();
+  }
+}
+
+async function expectRest(old: Writer, today: Writer): Promise<void> {
+  const lengths = () =>
+    Promise.all(
+      [old, today].map(({ page }) => page.evaluate(() => peerloom?.session.replica.delivered.length)),
+    );
+  await expect(async () => {
+    const before = await lengths();
+    await today.page.waitForTimeout(5000);
+    expect(new Set([...before, ...(await lengths())]).size).toBe(1);
+  }).toPass();
+  expect(await old.text()).toBe(await today.text());
+}
+
 test(
   'beside a tab of 1.2.0, copies converge and repairs come to rest',
   { tag: '@slow' },
-  async ({ browser, startServer }) => {
-    const port = await freePort();
-    const oldPort = await freePort();
-    const url = `http://localhost:${String(port)}`;
-    const oldUrl = `http://localhost:${String(oldPort)}`;
-    await startServer(['--origin', url, '--origin', oldUrl], port);
-    const app = await createSignalingServer({
-      distDir: releasedPath('faf9f73f', 'app'),
-      port: oldPort,
-      also: [url.replace('http', 'ws')],
-    });
-    try {
-      const text = 'Pay 120\n\nWho: tbd\n\n- Food';
-      const old = await Writer.open(await browser.newContext(), oldUrl, 'Ana');
-      await old.page.keyboard.insertText(text);
-      const { hash } = new URL(await old.shareLink());
-      const today = await Writer.open(await browser.newContext(), `${url}/s${hash}`, 'Bo');
-      const writers = [old, today];
-      await allEqual(writers, now => now === text);
+  ({ browser, startServer }) =>
+    besideRelease(browser, startServer, 'faf9f73f', 'Pay 120\n\nWho: tbd\n\n- Food', async (old, today) => {
       await today.switchNetwork(false);
       for (const [{ page, editor }, amount, who, end] of [
         [old, '150', 'Ana calls', '\nRope'],
@@ -56,22 +84,55 @@ test(
         await page.keyboard.type(end);
       }
       await today.switchNetwork(true);
-      const lengths = () =>
-        Promise.all(
-          writers.map(({ page }) => page.evaluate(() => peerloom?.session.replica.delivered.length)),
-        );
-      await allEqual(writers, now => /^Pay 1[58]0\n/.test(now));
-      await expect(async () => {
-        const before = await lengths();
-        await today.page.waitForTimeout(5000);
-        expect(new Set([...before, ...(await lengths())]).size).toBe(1);
-      }).toPass();
-      expect(await old.text()).toBe(await today.text());
+      await allEqual([old, today], now => /^Pay 1[58]0\n/.test(now));
+      await expectRest(old, today);
       for (const words of ['150', '180', 'Ana calls', 'ask Bo', 'for ten', 'Rope'])
         await expect(today.editor).toContainText(words);
-      expect(writers.flatMap(({ errors }) => errors)).toEqual([]);
-    } finally {
-      await app.close();
-    }
-  },
+    }),
 );
+
+for (const mover of ['old', 'today'] as const)
+  test(
+    `beside a tab of 1.3.0, moves by the ${mover} one lose no words, and repairs come to rest`,
+    { tag: '@slow' },
+    ({ browser, startServer }) => {
+      const lists = ['Nets Rope', 'Oars Tent', 'Maps Food', 'Cake Milk', 'Keys Lamp'];
+      const text = lists.map(items => items.replace(/(\w+) ?/g, '- [ ] $1 box\n')).join('\nAnd\n\n');
+      return besideRelease(
+        browser,
+        startServer,
+        '755f7a18-app',
+        `# Trip\n\n${text}\nEnd`,
+        async (old, today) => {
+          const [first, second] = mover === 'old' ? [old, today] : [today, old];
+          const press = async ({ page, editor }: Writer, item: string, ...keys: string[]): Promise<void> => {
+            await editor.getByText(item).click();
+            for (const key of ['End', ...keys]) await page.keyboard.press(key);
+          };
+          await today.switchNetwork(false);
+          for (const item of ['Rope', 'Tent', 'Food', 'Milk', 'Lamp'])
+            await press(first, item, 'Alt+ArrowUp');
+          await press(second, 'Rope', ...' for all'.split(''));
+          await press(second, 'Tent', 'ControlOrMeta+Enter');
+          await press(second, 'Food', 'Alt+ArrowUp');
+          await press(second, 'Milk', 'Backspace', 'Backspace', 'Backspace', ...'jug'.split(''));
+          await press(second, 'Lamp', 'ControlOrMeta+x');
+          await today.switchNetwork(true);
+          await allEqual([old, today], now => now.includes('for all') && /Tent[^]*Oars/.test(now));
+          await expectRest(old, today);
+          for (const words of [
+            'Nets box',
+            'Rope box',
+            'for all',
+            'Tent box',
+            'Food box',
+            'Milk',
+            'jug',
+            'Keys box',
+          ])
+            await expect(today.editor).toContainText(words);
+          console.log(JSON.stringify(await today.text()));
+        },
+      );
+    },
+  );

@@ -16,6 +16,7 @@ import type { PageSession } from '../session/document-session.ts';
 import { rejoinLineEnd } from './line-ends.ts';
 import { keepTyping } from './markup/typing-state.ts';
 import { drawnVersions } from './shown.ts';
+import { moveTarget } from './transfer/record-moves.ts';
 import { marksOf } from '../../workspace/text/line-marks.ts';
 
 /**
@@ -45,6 +46,7 @@ export class CaretAnchor {
   /** Writes an insertion behind the tombstone that it continues, such as that of one's own competing version. False if there is none. */
   write(transaction: Transaction): boolean {
     if (!transaction.isUserEvent('input') || transaction.isUserEvent('input.table')) return false;
+    if (transaction.annotation(moveTarget)) return false;
     const page = this.#page;
     const [change, ...more] = changesForPage(transaction);
     if (change === undefined || more.length > 0 || change.from < change.to || change.insert.includes('|'))

@@ -16,17 +16,23 @@ import { caretCell, cellAt, ordersField, setOrders } from './preview/tables.ts';
 import { overwrittenBy } from './shown.ts';
 import { isBlankRow, textOfCell, type Cell } from './table-cells.ts';
 import { leaveTable, structural } from './table-edits.ts';
+import { moveTarget, noteMoveSource, recordMoveTarget } from './transfer/record-moves.ts';
+import { writeListShortcut } from './list-shortcut.ts';
 import { CaretAnchor } from './caret-anchor.ts';
 
-/** False if the transaction has nothing to do with the structure of a table or list, and settles no competing value. */
+/** False if the transaction has nothing to do with the structure of a table or list, moves no line and settles no competing value. */
 export function writeStructure(page: PageSession, transaction: Transaction): boolean {
   const command = transaction.annotation(structural);
   const overwritten = overwrittenBy(transaction);
-  const isOrdinary = command === undefined && overwritten.length === 0;
+  const isMove = transaction.annotation(moveTarget) === true;
+  const isOrdinary = command === undefined && overwritten.length === 0 && !isMove;
+  noteMoveSource(page.crdt(), transaction);
   if (isOrdinary && (!transaction.docChanged || transaction.isUserEvent('input.type.cell'))) return false;
   const changes = changesForPage(transaction);
   const isApart =
-    command !== undefined || ['input.paste', 'input.replace'].some(event => transaction.isUserEvent(event));
+    command !== undefined ||
+    isMove ||
+    ['input.paste', 'input.replace'].some(event => transaction.isUserEvent(event));
   const isStructural = mayTouchTable(page.crdt(), changes) || renumbersList(page.crdt(), changes);
   if (isOrdinary && !transaction.isUserEvent('input.replace') && !isStructural) return false;
   page.transact(edit => {
@@ -43,6 +49,7 @@ export function writeStructure(page: PageSession, transaction: Transaction): boo
         placement && { ...placement, item: placement.item + shift, target: placement.target + shift },
       );
     }
+    if (isMove) recordMoveTarget(edit, changes);
     // Claiming a row is undone with the key that caused it.
     if (isApart && !transaction.isUserEvent('input.table.claim')) edit.closeGroup();
   }, true);
@@ -127,7 +134,8 @@ export function dispatchTo(
     ];
   };
   const report = reportTo(page, {
-    write: transaction => anchor.write(transaction) || writeStructure(page, transaction),
+    write: transaction =>
+      writeListShortcut(page, transaction) || anchor.write(transaction) || writeStructure(page, transaction),
     append: reordering,
   });
   return (transactions, view) => {

@@ -6,19 +6,13 @@ import { lineAt } from '../../space/tables/syntax.ts';
 import { keyOf } from '../../base/values.ts';
 import { addToReview } from '../../workspace/model/review.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { recordRestores } from '../tables/duplicates.ts';
 import { storeVersions } from './conflicts.ts';
 import { pointToRivals } from './rivals.ts';
 import type { Replacement } from './text/replacements.ts';
-import { charactersOf, type Repair } from './text/weave.ts';
+import type { Repair } from './text/weave.ts';
 
 /** From the end, so that positions hold. At one position, the deletion comes first. */
 function changesOf(repair: Repair): TextChange[] {
-  for (const [at, tick] of repair.ticks) {
-    if (repair.deleted.has(at)) continue;
-    repair.deleted.add(at);
-    repair.insert(at, tick);
-  }
   const deletions: { from: number; to: number; insert: string }[] = [];
   for (const at of [...repair.deleted].sort((a, b) => a - b)) {
     const last = deletions.at(-1);
@@ -31,12 +25,16 @@ function changesOf(repair: Repair): TextChange[] {
 }
 
 /** The starts of the lines that are linked to one in which someone is typing, directly or through others. */
-function linkedToTyping(repair: Repair, markdown: string, isTypedIn: (at: number) => boolean): Set<number> {
-  const groups = repair.linkedLines.map(group => group.map(at => lineAt(markdown, at).from));
+export function linkedToTyping(
+  linked: readonly (readonly number[])[],
+  markdown: string,
+  isTypedIn: (at: number) => boolean,
+): Set<number> {
+  const groups = linked.map(group => [...new Set(group.map(at => lineAt(markdown, at).from))]);
   const waiting = new Set(groups.flat().filter(isTypedIn));
   // The loop also visits the lines that it adds.
   for (const line of waiting)
-    for (const linked of groups.filter(group => group.includes(line)).flat()) waiting.add(linked);
+    for (const other of groups.filter(group => group.includes(line)).flat()) waiting.add(other);
   return waiting;
 }
 
@@ -51,7 +49,7 @@ export function writeRepair(
   const page = session.pageOf(documentId);
   const markdown = page.text();
   const deviceOf = (replicaId: ReplicaId) => session.replica.deviceOf(replicaId);
-  const waitingLines = linkedToTyping(repair, markdown, isTypedIn);
+  const waitingLines = linkedToTyping(repair.linkedLines, markdown, isTypedIn);
   let isWaiting = false;
   const due = <Part>(parts: readonly Part[], positionOf: (part: Part) => number): Part[] =>
     parts.filter(part => {
@@ -67,15 +65,6 @@ export function writeRepair(
         // A separator hangs on the text behind it, so that whoever types on before it stays before it.
         if (/^(?: $|\n)/.test(insert) && from < edit.text.length) edit.insertBefore(from, insert);
         else edit.replace(from, to, insert);
-      for (const { chars, place } of due(repair.carried, one => one.chars[0]?.at ?? 0)) {
-        let last = place;
-        for (const character of charactersOf(chars)) {
-          edit.restore([{ ...character, place: last }]);
-          const copy = edit.text.extras?.restores.current(character.id) ?? character.id;
-          last = { ...copy, counter: copy.counter + character.text.length - 1 };
-        }
-      }
-      recordRestores(edit);
     }),
   );
   for (const replacement of due(replacements, ({ first }) => first.at))

@@ -12,6 +12,7 @@ import type { PageSession } from '../session/document-session.ts';
 import { recordRestores } from './duplicates.ts';
 import { LabelledTables, isClosing } from './labelled-tables.ts';
 import { labelGone, labelTables, maskOf, removedPipes, tableMargin } from './labelling.ts';
+import { recordMoveBack, undoStepOf, type UndoStep } from './undo-moves.ts';
 
 /**
  * Restores each cell directly behind the tombstone of its own pipe. Restored as one piece, a row would
@@ -126,7 +127,12 @@ function adjusted(transaction: TextTransaction, edit: TextEdit): TextEdit | unde
 }
 
 export function revertEdit(transaction: TextTransaction, which: 'undo' | 'redo'): void {
-  transaction.revert(which, edit => adjusted(transaction, edit));
+  let step: UndoStep | undefined;
+  transaction.revert(which, edit => {
+    step = undoStepOf(transaction.text, edit);
+    return step.edit && adjusted(transaction, step.edit);
+  });
+  if (step !== undefined) recordMoveBack(transaction, step);
   recordRestores(transaction);
 }
 

@@ -144,6 +144,7 @@ export class PlainPage implements PageSession {
     edits(transaction);
     const { ops, changes } = transaction;
     if (ops.length === 0) return [];
+    if (isShown) this.edits.push(changes);
     if (!isShown) for (const notify of this.#readers) notify(changes, undefined);
     this.onChange();
     return changes;

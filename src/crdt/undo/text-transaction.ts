@@ -9,6 +9,7 @@ import type { RelativePosition, TextChange, TextOp } from '../text/messages.ts';
 import { pointBefore, positionOf, previousPoint } from '../text/points.ts';
 import { splitsPair } from '../text/surrogates.ts';
 import type { Text } from '../text/text.ts';
+import type { Value } from '../value.ts';
 import type { TextEdit } from './text-edit.ts';
 import { TextUndo, type AdjustEdit, type TextReverted } from './text-undo.ts';
 
@@ -110,9 +111,9 @@ export class TextTransaction {
   }
 
   /** Attaches a name to a character for good: a mark of no width, which typed text never joins. */
-  tag(id: OpId, name: string): void {
+  tag(id: OpId, name: string, value: Value = true): void {
     const place: RelativePosition = { id, assoc: 1 };
-    this.#add(this.text.localMarkSpan(place, place, name, true));
+    this.#add(this.text.localMarkSpan(place, place, name, value));
   }
 
   /** Sets or removes a mark over the whole text, present and future. */

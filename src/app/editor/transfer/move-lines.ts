@@ -7,6 +7,7 @@ import { itemOf, listItemsAround } from '../list-model.ts';
 import { isVerbatim } from '../markup/complete-edit.ts';
 import { fenceOf, isRow } from '../markup/layout.ts';
 import { markdownIn } from './copy.ts';
+import { moveSource, moveTarget } from './record-moves.ts';
 
 /** What changes places. An item moves with all that it contains, past a whole sibling, and stays in its parent. */
 function swapOf(state: EditorState, step: 1 | -1): { own: Stretch; neighbour: Stretch } | undefined {
@@ -45,15 +46,21 @@ const moveLines =
       (hasRemoteCaret(state, own.from, own.to) && !hasRemoteCaret(state, neighbour.from, neighbour.to));
     const [moved, fixed] = keepsOwn ? [neighbour, own] : [own, neighbour];
     const text = isVerbatim(state, main) ? state.sliceDoc(moved.from, moved.to) : markdownIn(state, moved);
+    const gap =
+      fixed.from < moved.from ? state.sliceDoc(fixed.to, moved.from) : state.sliceDoc(moved.to, fixed.from);
+    // A line goes with the break behind it, as when it is deleted, so a deletion of a neighbour takes another break.
+    const hasBreak = ({ to }: Stretch): boolean => gap === '\n' && to < state.doc.length;
     const changes =
       fixed.from < moved.from
         ? [
-            { from: fixed.from, insert: text + state.sliceDoc(fixed.to, moved.from) },
-            { from: fixed.to, to: moved.to },
+            { from: fixed.from, insert: text + gap },
+            hasBreak(moved) ? { from: moved.from, to: moved.to + 1 } : { from: fixed.to, to: moved.to },
           ]
         : [
             { from: moved.from, to: fixed.from },
-            { from: fixed.to, insert: state.sliceDoc(moved.to, fixed.from) + text },
+            hasBreak(fixed)
+              ? { from: fixed.to + 1, insert: text + gap }
+              : { from: fixed.to, insert: gap + text },
           ];
     const growth = text.length - (moved.to - moved.from);
     const start = step < 0 ? neighbour.from : own.from + neighbour.to - own.to + (keepsOwn ? growth : 0);
@@ -63,6 +70,7 @@ const moveLines =
       changes,
       selection: { anchor: placeOf(main.anchor), head: placeOf(main.head) },
       scrollIntoView: true,
+      annotations: [moveSource.of(moved), moveTarget.of(true)],
       userEvent: 'move.line',
     });
     return true;

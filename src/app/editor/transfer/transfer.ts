@@ -8,12 +8,15 @@ import { isApple } from '../../../ui/keys.ts';
 import { wordsFrom } from '../block-marks.ts';
 import { cellAt } from '../preview/tables.ts';
 import { ownMarkdown, writeCopy } from './copy.ts';
-import { markdownOfPaste, notePasteKey, pasting, typedMarkdown } from './paste.ts';
+import { markdownOfPaste, notePasteKey, pasting, typedMarkdown, withItems } from './paste.ts';
+import { moveSource, moveTarget } from './record-moves.ts';
 import { isInCode } from './surroundings.ts';
 import { marksOf } from '../../../workspace/text/line-marks.ts';
 
 /** Without a selection the line is copied, and is pasted as a line again. */
 let copiedLine: string | undefined;
+/** What was cut last, and where. Its first paste there completes a move. */
+let cut: { readonly view: EditorView; readonly markdown: string | undefined } | undefined;
 
 function copy({ clipboardData, type }: ClipboardEvent, view: EditorView): boolean {
   if (clipboardData === null) return false;
@@ -22,10 +25,12 @@ function copy({ clipboardData, type }: ClipboardEvent, view: EditorView): boolea
   const { from, to } = main.empty ? state.doc.lineAt(main.head) : main;
   writeCopy(clipboardData, state, { from, to });
   copiedLine = main.empty ? ownMarkdown(clipboardData) : undefined;
-  if (type === 'cut' && !state.readOnly)
+  cut = type === 'cut' && !state.readOnly ? { view, markdown: ownMarkdown(clipboardData) } : undefined;
+  if (cut)
     view.dispatch({
       changes: { from, to: Math.min(state.doc.length, main.empty ? to + 1 : to) },
       scrollIntoView: true,
+      annotations: moveSource.of({ from, to }),
       userEvent: 'delete.cut',
     });
   return true;
@@ -35,6 +40,9 @@ function paste({ clipboardData }: ClipboardEvent, view: EditorView): boolean {
   const { state } = view;
   if (clipboardData === null || state.readOnly) return false;
   const { head, empty } = state.selection.main;
+  const isMove = cut?.view === view && cut.markdown === ownMarkdown(clipboardData);
+  const annotations = isMove ? moveTarget.of(true) : [];
+  cut = undefined;
   if (empty && copiedLine !== undefined && ownMarkdown(clipboardData) === copiedLine) {
     const line = markdownOfPaste(state, clipboardData);
     // An item becomes a sibling of the one at the caret.
@@ -43,9 +51,10 @@ function paste({ clipboardData }: ClipboardEvent, view: EditorView): boolean {
       changes: { from: state.doc.lineAt(head).from, insert: `${markdown}\n` },
       selection: { anchor: head + markdown.length + 1 },
       scrollIntoView: true,
+      annotations,
       userEvent: 'input.paste',
     });
-  } else view.dispatch(pasting(state, clipboardData));
+  } else view.dispatch({ ...pasting(state, clipboardData), annotations });
   return true;
 }
 
@@ -56,15 +65,16 @@ let dragSource: EditorView | undefined;
 function moveSelection(view: EditorView, data: DataTransfer, at: number): void {
   const { from, to } = view.state.selection.main;
   if (from <= at && at <= to) return;
-  const cut = view.state.update({
+  const deletion = view.state.update({
     changes: { from, to },
     selection: { anchor: at < from ? at : at - (to - from) },
     userEvent: 'delete.cut',
   });
-  const { changes, newSelection } = cut.state.update(pasting(cut.state, data));
+  const { changes, newSelection } = deletion.state.update(pasting(deletion.state, data));
   view.dispatch({
-    changes: cut.changes.compose(changes),
+    changes: deletion.changes.compose(changes),
     selection: newSelection,
+    annotations: [moveSource.of({ from, to }), moveTarget.of(true)],
     userEvent: 'move.drop',
     filter: false,
   });
@@ -118,7 +128,7 @@ const listeners = ViewPlugin.define(view => {
 /** A phone's keyboard pastes by typing several lines at once. */
 const keyboardPaste = EditorView.inputHandler.of((view, from, to, text) => {
   if (!/\S\s*\n/.test(text) || view.compositionStarted || isInCode(view.state)) return false;
-  const insert = typedMarkdown(view.state, text);
+  const insert = withItems(view.state, typedMarkdown(view.state, text));
   if (insert !== text)
     view.dispatch({
       changes: { from, to, insert },

@@ -121,7 +121,8 @@ function replay(
     const role = roles.get(originals.get(char));
     if (role) roles.set(char, role);
   }
-  const isWritten = added.length > 0 && !isUndo(edit);
+  // Undoing a list's shortcut writes a backslash that no version has had.
+  const isWritten = added.length > 0 && (!isUndo(edit) || (textOf(added) === '\\ ' && !roles.has(added[0])));
   const wasSound = seen.every(char => roles.get(char)?.type === was.get(char)?.type);
   const isNew = new Set<Unit>(added.filter(char => !originals.has(char)));
   // Rewriting delimiters can give an old star another meaning.

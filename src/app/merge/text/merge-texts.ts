@@ -3,9 +3,11 @@
  * ordinary edit, and competing replacements go to Review (docs/adr/0071-text-merges.md).
  */
 import type { DocumentId } from '../../../base/ids.ts';
+import type { Text } from '../../../crdt/text/text.ts';
 import { heldBatches, windowOf } from '../../../replica/log/concurrent-batches.ts';
 import type { Replica } from '../../../replica/replica.ts';
 import { keyOf } from '../../../base/values.ts';
+import { lineAt } from '../../../space/tables/syntax.ts';
 import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { isNoteOf } from '../../../workspace/model/note-ids.ts';
 import { duplicateStarts } from '../../../workspace/model/notes.ts';
@@ -15,18 +17,20 @@ import { isRow } from '../../editor/markup/layout.ts';
 import { runsOf } from '../../editor/markup/roles.ts';
 import { authoredRoles } from './authored-roles.ts';
 import { quoteWholeWords } from './corrected-cells.ts';
-import { followMoves, type EditedText } from './moved-text.ts';
+import { followMoves, type Followed } from './moved-text.ts';
 import { isReadingInserts } from './older-inserts.ts';
 import { lineStartsIn } from './own-lines.ts';
 import { editsIn, weavesOf, type Weave } from './read-weaves.ts';
 import { repairMarkup } from './repair-markup.ts';
 import { isRestored, isTypo, replacementsIn, type Replacement } from './replacements.ts';
-import { Repair, shownOf, split, splitCells, textOf, unreadable, type Char, type Edit } from './weave.ts';
+import { Repair, shownOf, split, splitCells, textOf, unreadable, type Char } from './weave.ts';
 import type { Batches } from '../../../replica/documents/text-ops.ts';
 import { undoneRivals } from './undone-rivals.ts';
 import { separateWords } from './whole-words.ts';
-import { writeRepair } from '../write-repair.ts';
-import { keepListStarts } from './list-starts.ts';
+import { unmoved } from './unmoved-edits.ts';
+import { positionsOf, writeMoves } from './write-moves.ts';
+import { linkedToTyping, writeRepair } from '../write-repair.ts';
+import { keepLists } from './lists.ts';
 
 type Session = SpaceSession & { readonly replica: Replica };
 
@@ -51,7 +55,7 @@ function partsOf(chars: readonly Char[], starts: ReadonlySet<number>): { chars: 
 const isIncomplete = (chars: readonly Char[]): boolean => chars.some(({ text }) => text === unreadable);
 
 /** Two people's digits meet at this position. */
-const joinsNumbers = (text: EditedText['text'], at: number): boolean =>
+const joinsNumbers = (text: Text, at: number): boolean =>
   at > 0 &&
   /^\p{N}{2}/u.test(text.slice(at - 1, at + 1)) &&
   text.relativePosition(at, -1).id?.replicaId !== text.relativePosition(at, 1).id?.replicaId;
@@ -60,19 +64,16 @@ function examine(
   { chars, recent }: Weave,
   repair: Repair,
   duplicates: ReadonlySet<string>,
-  page: EditedText,
+  text: Text,
 ): Replacement[] {
   const roles = authoredRoles(chars);
-  const moved = followMoves(chars, roles, page, repair);
-  const left = new Set(moved.flatMap(({ dropped }) => dropped));
-  const staying = chars.filter(char => !left.has(char) && !(char.isShown && repair.deleted.has(char.at)));
   // Two copies of one stored note are not two people's lines: `Note` makes one of them.
   const hasDuplicate = chars.some(({ id, insertedBy }) => insertedBy && duplicates.has(keyOf(id)));
-  const starts = hasDuplicate ? new Map<Char, string>() : lineStartsIn(staying, roles);
+  const starts = hasDuplicate ? new Map<Char, string>() : lineStartsIn(chars, roles);
   const typeOf = new Map(chars.map(char => [char.id, roles.get(char)?.type]));
   // A version has its escapes and pairs, but nothing that begins a block.
   const isInline = ({ id }: Char): boolean => !/prefix|rule|fence/.test(typeOf.get(id) ?? '');
-  const inline = recent.filter(char => isInline(char) && !repair.followed.has(char.id));
+  const inline = recent.filter(isInline);
   const marks = new Set(inline.filter(({ id }) => typeOf.get(id) === 'open' || typeOf.get(id) === 'close'));
   const inlineStarts = new Set(
     [...starts.keys()].flatMap(
@@ -81,19 +82,18 @@ function examine(
   );
   // The insertion of a typo or of a copy may be older than the recent edits.
   const idsOf = (test: (char: Char) => boolean) => new Set(chars.filter(test).map(({ id }) => id));
-  const typos = idsOf(char => isTypo(char) && (isRestored(char) || !joinsNumbers(page.text, char.at)));
+  const typos = idsOf(char => isTypo(char) && (isRestored(char) || !joinsNumbers(text, char.at)));
   const kinds = { marks, typos, restored: idsOf(isRestored) };
   const found = partsOf(inline, inlineStarts).flatMap(part =>
     replacementsIn(part.chars, kinds, part.isCell, repair),
   );
-  found.push(...moved);
   if (isIncomplete(recent)) return found;
   const kept = new Set(found.flatMap(({ kept }) => kept.map(({ id }) => id)));
   repair.delete(undoneRivals(chars).filter(({ id }) => !kept.has(id)));
   const leaving = new Set(found.flatMap(({ dropped }) => dropped.map(({ at }) => at)));
   if (!hasDuplicate) separateWords(chars, roles, char => starts.has(char) || leaving.has(char.at), repair);
   repairMarkup(chars, roles, starts, leaving, repair);
-  keepListStarts(chars, roles, repair);
+  keepLists(chars, roles, repair);
   return found;
 }
 
@@ -126,7 +126,6 @@ function repairText(
   session: Session,
   documentId: DocumentId,
   weaves: readonly Weave[],
-  edits: readonly Edit[],
   isTypedIn: (at: number) => boolean,
 ): boolean {
   const repair = new Repair();
@@ -135,11 +134,21 @@ function repairText(
     isNoteOf(documentId, one.documentId),
   );
   const duplicates = new Set(owner && duplicateStarts(replica.document(owner.documentId)).map(keyOf));
-  const found = weaves.flatMap(weave =>
-    examine(weave, repair, duplicates, { text: replica.text(documentId), edits }),
-  );
+  const found = weaves.flatMap(weave => examine(weave, repair, duplicates, replica.text(documentId)));
   for (const { recent } of weaves) if (!isIncomplete(recent)) quoteWholeWords(session, documentId, recent);
   return writeRepair(session, documentId, repair, found, isTypedIn);
+}
+
+/** The places of a moved line wait for each other (MERGE5), and its other repairs wait for them. */
+function dueMoves(
+  markdown: string,
+  moves: readonly Followed[],
+  isTypedIn: (at: number) => boolean,
+): { due: Followed[]; isWaiting: (at: number) => boolean } {
+  const groups = moves.map(positionsOf);
+  const lines = linkedToTyping(groups, markdown, isTypedIn);
+  const isWaiting = (at: number): boolean => lines.has(lineAt(markdown, at).from);
+  return { due: moves.filter((_, n) => !groups[n]?.some(isWaiting)), isWaiting };
 }
 
 /** `window`: from `windowOf`. Unless it is `done`, a later call must cover this window too. */
@@ -155,16 +164,27 @@ export function mergeTexts(
   let history: ReturnType<typeof editsIn> | undefined;
   const historyOf = (id: DocumentId) =>
     (history ??= editsIn(withPast(batches, replica), replica)).get(id) ?? [];
-  const texts = [...editsIn(batches, replica)].map(
-    ([id, edits]) => [id, weavesOf(replica.text(id), edits, () => historyOf(id), replica)] as const,
-  );
+  const texts = [...editsIn(batches, replica)].map(([id, edits]) => {
+    const text = replica.text(id);
+    // A move is a mark, which most texts have none of.
+    const followed = text.extras === undefined ? [] : followMoves(text, historyOf(id));
+    const rewrite = unmoved(followed);
+    const weaves = weavesOf(text, rewrite(edits), () => rewrite(historyOf(id)), replica);
+    return { id, weaves, moves: followed.filter(one => positionsOf(one).length > 0) };
+  });
+  if (texts.some(({ weaves }) => weaves === undefined)) return 'not-ready';
+  const damaged = texts.filter(({ weaves = [], moves }) => weaves.length + moves.length > 0);
   // Edits that are in no batch yet would pass for old text.
-  if (texts.some(([, weaves]) => weaves === undefined || (weaves.length > 0 && replica.isBatching)))
-    return 'not-ready';
-  const waiting = texts.filter(
-    ([id, weaves = []]) =>
-      weaves.length > 0 && repairText(session, id, weaves, historyOf(id), typedLinesOf(id)),
-  );
+  if (damaged.length > 0 && replica.isBatching) return 'not-ready';
+  let outcome: 'done' | 'deferred' = 'done';
+  for (const { id, weaves = [], moves } of damaged) {
+    const isTypedIn = typedLinesOf(id);
+    const { due, isWaiting } = dueMoves(replica.text(id).toString(), moves, isTypedIn);
+    // The weaves lack what this writes, so the other repairs take the next search.
+    if (due.length > 0) writeMoves(session.pageOf(id), due);
+    const waits = due.length > 0 || repairText(session, id, weaves, at => isTypedIn(at) || isWaiting(at));
+    if (waits || moves.length > 0) outcome = 'deferred';
+  }
   closeSettledConflicts(session);
-  return waiting.length > 0 ? 'deferred' : 'done';
+  return outcome;
 }

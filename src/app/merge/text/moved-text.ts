@@ -1,173 +1,244 @@
 /**
- * A move deletes a passage and writes it anew, so what others do in it meanwhile stays at the old place. This finds
- * the copy by its text. A tick is repeated there. A short correction becomes a competing version there, and prose
- * is carried there.
+ * Repeats at a moved line's new place what others did at its old one (MERGE8). It knows no Markdown: a deletion takes
+ * the copy of its character, and an insertion is carried behind the copy of the character that it followed. Of two
+ * copies of a line the later stays. The other repairs then read the line as if it had never moved (unmoved-edits.ts).
  */
-import { idAt } from '../../../crdt/text/id-range.ts';
+import { comparePoints, nextPoint, pointOf, positionOf } from '../../../crdt/text/points.ts';
 import type { Text } from '../../../crdt/text/text.ts';
-import { placeOfCharacter } from '../../../space/tables/labels.ts';
-import { isRow } from '../../editor/markup/layout.ts';
-import { runsOf, spanOf, type Roles } from '../../editor/markup/roles.ts';
-import type { Replacement } from './replacements.ts';
-import { isShortValue } from '../short-value.ts';
-import { after, areConcurrent, editsOf, isBlank, isIn, isUndo, roundsOf, split, textOf } from './weave.ts';
-import type { Char, Edit, Repair } from './weave.ts';
-import { marksOf } from '../../../workspace/text/line-marks.ts';
+import type { Extent, MovedLine } from '../../../space/pages/moves.ts';
+import { runsOf } from '../../editor/markup/roles.ts';
+import { bestOf, isMeant, isMovedBy, Lineage, movesIn, surplusOf } from './lineage.ts';
+import type { Instance, LoggedMove } from './lineage.ts';
+import { after, areConcurrent, editsOf, isUndo, roundsOf, shownOf, type Edit } from './weave.ts';
 
-export interface EditedText {
-  readonly text: Text;
-  /** Also those outside the weave, since the copy may be anywhere. */
-  readonly edits: readonly Edit[];
+export interface Carry {
+  /** Shown, in text order. */
+  readonly chars: readonly Instance[];
+  readonly anchor: Instance;
+  readonly side: 'line-start' | 'before' | 'behind' | 'line-end';
 }
 
-interface Move {
-  readonly cut: Edit;
-  /** Part or all of one line. */
-  readonly old: readonly Char[];
-  readonly copy: readonly Char[];
-  /** `old` with what others have written in it. */
-  readonly passage: readonly Char[];
+/** A place that a line has left, and in which someone else has worked. */
+export interface Followed {
+  /** Shown characters to delete. */
+  readonly surplus: readonly Instance[];
+  readonly carries: readonly Carry[];
+  /** A character of each line that goes with its break if nothing is left on it. */
+  readonly emptied: readonly Instance[];
+  /** The line's characters at that place, and all that was written among them. */
+  readonly chars: readonly Instance[];
+  /** The line breaks that the move wrote for it. */
+  readonly breaks: readonly Instance[];
 }
 
-/** The latest insertion of the same text by whoever cut it. */
-function copyOf(old: readonly Char[], cut: Edit, { text, edits }: EditedText): Char[] | undefined {
-  const wanted = textOf(old);
-  const paste = edits
-    .filter(edit => edit.replicaId === cut.replicaId && edit.order >= cut.order && !isUndo(edit))
-    .flatMap(({ ops }) => ops)
-    .findLast(op => op.type === 'insert' && op.text.includes(wanted));
-  if (paste?.type !== 'insert') return undefined;
-  const start = paste.text.indexOf(wanted);
-  return old.map((char, n) => {
-    const id = idAt(paste.id, start + n);
-    return { id, text: char.text, at: 0, isShown: false, ...placeOfCharacter(text, id), deletedBy: [] };
-  });
-}
+/** With tombstones. A line that has had more characters is followed only so far. */
+const extentUnitsMax = 100_000;
 
-function* movesIn(chars: readonly Char[], roles: Roles, page: EditedText): Generator<Move> {
-  const contested = new Set(roundsOf(editsOf(chars)).flat());
-  const cuts = new Set(chars.flatMap(({ text, deletedBy }) => (text.trim() === '' ? deletedBy : [])));
-  for (const cut of [...cuts].filter(edit => contested.has(edit))) {
-    const isSeen = (char: Char): boolean => isIn(edit => edit !== cut && after(cut)(edit), char);
-    const parts = split(chars, char => isSeen(char) && (char.text === '\n' || !char.deletedBy.includes(cut)));
-    for (const [n, { lead, chars: part }] of parts.entries()) {
-      const seen = part.filter(isSeen);
-      // The copy of an item may have another depth and number.
-      const old = seen.slice(marksOf(textOf(seen)).boxAt);
-      const isLine = [lead, parts[n + 1]?.lead].every(
-        edge => !edge || edge.text === '\n' || roles.get(edge)?.type === 'prefix',
-      );
-      if (!/[\p{L}\p{N}]/u.test(textOf(old.filter(char => !roles.has(char)))) || isRow(textOf(old))) continue;
-      // What was written beside a part of a line belongs to the rest of that line.
-      const passage = isLine ? part : part.slice(part.findIndex(isSeen), part.findLastIndex(isSeen) + 1);
-      if (!editsOf(passage).some(edit => areConcurrent(edit, cut))) continue;
-      const copy = copyOf(old, cut, page);
-      if (copy !== undefined) yield { cut, old, copy, passage };
-    }
+const startsLine = ({ start }: Extent): boolean => start.assoc === -1;
+const endsLine = ({ end }: Extent): boolean => end.assoc === 1;
+const currentOf = (instance: Instance): Instance => bestOf(instance.family) ?? instance;
+
+const rootOf = (instance: Instance): Instance => instance.family.find(({ source }) => !source) ?? instance;
+const undoneBy = ({ deletedBy }: Instance, undo: Edit): Edit | undefined =>
+  deletedBy.find(({ replicaId }) => replicaId === undo.replicaId) ?? deletedBy[0];
+
+class Follower {
+  readonly #text: Text;
+  readonly #lineage: Lineage;
+  /** An extent includes the tombstones of neighbours that moved earlier, which keep what was written among them. */
+  readonly #claimed = new Set<Instance>();
+
+  constructor(text: Text, lineage: Lineage) {
+    this.#text = text;
+    this.#lineage = lineage;
   }
-}
 
-function followTick({ old, copy }: Move, line: readonly Char[], roles: Roles, repair: Repair): void {
-  const boxIn = (chars: readonly Char[]): number =>
-    textOf(chars.filter(char => roles.get(char)?.type === 'prefix')).search(/.\] $/);
-  const box = copy[boxIn(old)];
-  const wanted = line[boxIn(line)];
-  if (!box?.isShown || !wanted?.isShown || box.text === wanted.text) return;
-  repair.delete([wanted]);
-  repair.ticks.set(box.at, wanted.text);
-}
+  #charsIn({ start, end }: Extent): Instance[] {
+    const { tree } = this.#text;
+    const last = pointOf(tree, end);
+    const chars: Instance[] = [];
+    let point = pointOf(tree, start);
+    if (point?.assoc === -1) point = nextPoint(tree, point);
+    while (point && comparePoints(tree, point, last) < 0 && chars.length < extentUnitsMax) {
+      const { id } = positionOf(point);
+      if (id) chars.push(this.#lineage.of(id));
+      point = nextPoint(tree, point);
+    }
+    return chars;
+  }
 
-/** `line`: the passage as the author of `edit` left it. */
-function correctionOf(
-  { cut, old, copy }: Move,
-  line: readonly Char[],
-  edit: Edit,
-  roles: Roles,
-): Replacement[] {
-  const wordsOf = (chars: readonly Char[]): Char[][] =>
-    runsOf(
-      chars.filter(char => roles.get(char)?.type !== 'prefix'),
-      (a, b) => isBlank(a) === isBlank(b),
+  /** The line breaks around an extent. */
+  #breaksOf(extent: Extent): Instance[] {
+    const ids = [startsLine(extent) && extent.start.id, endsLine(extent) && extent.end.id];
+    return ids.flatMap(id => (id ? this.#lineage.of(id) : []));
+  }
+
+  /** The shown characters behind the last line that is complete in itself. */
+  #withoutWholeLines(chars: readonly Instance[]): Instance[] {
+    const written = chars.map(({ at }) => this.#text.slice(at, at + 1)).join('');
+    const lastBreak = written.lastIndexOf('\n');
+    const lastWord = written.slice(0, Math.max(0, lastBreak)).trimEnd().length;
+    return chars.slice(lastWord === 0 ? 0 : written.indexOf('\n', lastWord) + 1);
+  }
+
+  /**
+   * The line's characters at the place, `own`, and what was written among them by people who saw them there.
+   * `left`: the edits that took the line away.
+   */
+  #writtenIn(extent: Extent, own: ReadonlySet<Instance>, left: readonly Edit[]): Instance[] {
+    const writers = new Set([...own].map(({ insertedBy }) => insertedBy));
+    const sawLine = (edit: Edit): boolean =>
+      [...writers].some(writer => writer === undefined || after(edit)(writer)) && !left.some(after(edit));
+    const families = new Set([...own].map(({ family }) => family));
+    const chars: Instance[] = [];
+    for (const char of this.#charsIn(extent)) {
+      const { source, insertedBy, id } = char;
+      // The mover's undo brings the line back here, and adds nothing to it.
+      const isBack = families.has(char.family) && left.some(({ replicaId }) => replicaId === id.replicaId);
+      if (!own.has(char) && (isBack || this.#claimed.has(char))) continue;
+      // An undo takes back an edit, and so belongs where that was made.
+      const edit = source && insertedBy && isUndo(insertedBy) ? undoneBy(source, insertedBy) : insertedBy;
+      const last = chars.findLast(({ isShown }) => isShown);
+      const isTypedOn = last?.at === char.at - 1 && last.id.replicaId === id.replicaId && !own.has(last);
+      if (own.has(char) || edit === undefined || sawLine(edit) || (isTypedOn && !source)) chars.push(char);
+    }
+    for (const char of chars) this.#claimed.add(char);
+    return chars;
+  }
+
+  /** `chars`: from `#writtenIn`. */
+  #carriesOf(
+    chars: readonly Instance[],
+    own: ReadonlySet<Instance>,
+    stranded: ReadonlySet<Instance>,
+    to: Extent,
+  ): Carry[] {
+    const places = new Map(chars.map((char, n) => [char, n]));
+    const anchors = chars.filter(char => own.has(char) && !places.has(currentOf(char)));
+    // Words in a line that has been deleted since stay where they were written.
+    if (!anchors.some(char => currentOf(char).isShown)) return [];
+    const runs = runsOf(
+      chars.filter(char => own.has(char) || stranded.has(char)),
+      (a, b) => stranded.has(a) && stranded.has(b),
     );
-  const was = wordsOf(old);
-  const is = wordsOf(line);
-  const plain = (words: readonly Char[][]): string =>
-    textOf(words.flat().filter(char => !spanOf(roles.get(char)))).trim();
-  if (plain(was) === plain(is) || plain(is) === '') return [];
-  // Each version keeps a word, so that it has a place.
-  for (const end of [0, -1])
-    while (
-      [was, is].every(words => plain(words.toSpliced(end, 1)) !== '') &&
-      plain([was.at(end) ?? []]) === plain([is.at(end) ?? []])
-    ) {
-      was.splice(end, 1);
-      is.splice(end, 1);
-    }
-  const letters = was
-    .flat()
-    .filter(char => !isBlank(char) && !spanOf(roles.get(char)))
-    .flatMap(char => copy[old.indexOf(char)] ?? []);
-  const [first] = letters;
-  const last = letters.at(-1);
-  const written = line.filter(char => !old.includes(char) && !roles.has(char));
-  // Otherwise this was done before, or someone has seen the merge and edited it.
-  if (!first?.isShown || !last?.isShown || !written.every(({ isShown }) => isShown)) return [];
-  const versions = [
-    { replicaId: cut.replicaId, text: plain(was) },
-    { replicaId: edit.replicaId, text: plain(is) },
-  ];
-  return [{ first, last, versions, kept: [], dropped: written }];
-}
+    return runs.flatMap((run): Carry[] => {
+      const [first] = run;
+      if (!first || !stranded.has(first)) return [];
+      const seen = anchors.filter(({ insertedBy }) => !areConcurrent(insertedBy, first.insertedBy));
+      const behind = seen.findLast(char => (places.get(char) ?? 0) < (places.get(first) ?? 0));
+      const anchor = behind ?? anchors[0];
+      if (anchor === undefined) return [];
+      if (behind) {
+        const side = behind === seen.at(-1) && endsLine(to) ? 'line-end' : 'behind';
+        return [{ chars: run, anchor: currentOf(anchor), side }];
+      }
+      // New lines above it stay where they were written.
+      const side = startsLine(to) ? 'line-start' : 'before';
+      return [{ chars: this.#withoutWholeLines(run), anchor: currentOf(anchor), side }];
+    });
+  }
 
-/** Makes the copy read as `line`. */
-function carryProse({ old, copy }: Move, line: readonly Char[], text: Text, repair: Repair): void {
-  repair.delete(copy.filter(({ at }, n) => !repair.ticks.has(at) && !line.some(char => char === old[n])));
-  for (const { lead, chars: run } of split(line, char => old.includes(char))) {
-    const place = lead ? copy[old.indexOf(lead)]?.id : text.relativePosition(copy[0]?.at ?? 0, -1).id;
-    const chars = run.filter(({ isShown }) => isShown);
-    if (!place || chars.length === 0) continue;
-    repair.delete(chars);
-    repair.carried.push({ chars, place });
+  /** The place that the line came from. Undefined if the move met no other edit there. */
+  source(
+    { from, to, chars: pairs }: MovedLine,
+    { edit }: LoggedMove,
+    isFollowed: (char: Instance) => boolean,
+  ): Followed | undefined {
+    const own = new Set(
+      pairs
+        .flatMap(({ source }) => (source ? this.#lineage.of(source) : []))
+        .filter(char => isMovedBy(char, edit)),
+    );
+    const chars = this.#writtenIn(from, own, [edit]);
+    const oldBreaks = this.#breaksOf(from);
+    const written = shownOf(chars).filter(char => !own.has(char));
+    const isContested = editsOf(chars).some(other => areConcurrent(other, edit));
+    if (!isContested && written.length === 0 && ![...own].some(isFollowed)) return undefined;
+
+    const copies = pairs.map(({ copy }) => this.#lineage.of(copy));
+    const surplus = new Set(chars.flatMap(surplusOf));
+    // Markup that only the copy has goes with the last of its characters.
+    const added = copies.filter(({ source }) => !source);
+    const isLeft = (char: Instance): boolean => char.isShown && !surplus.has(char);
+    if (copies.some(char => surplus.has(char)) && !copies.some(char => char.source && isLeft(char)))
+      for (const char of shownOf(added)) surplus.add(char);
+    const isBreak = ({ family }: Instance): boolean => oldBreaks.some(one => one.family === family);
+    const stranded = new Set(written.filter(char => isLeft(char) && !isBreak(char)));
+    const carries = this.#carriesOf(chars, own, stranded, to);
+    // An undo has brought the line's break back, with a copy of the line that now goes.
+    if (written.some(char => surplus.has(char)))
+      for (const char of written.filter(isBreak)) surplus.add(char);
+    const lostBreak = oldBreaks.some(one =>
+      one.deletedBy.some(other => other.replicaId !== edit.replicaId && isMeant(one, other)),
+    );
+    const emptied = [...surplus].filter(char => char.rank > 0 && (lostBreak || currentOf(char) !== char));
+    const breaks = this.#breaksOf(to).filter(({ insertedBy }) => insertedBy === edit);
+    return { surplus: [...surplus], carries, emptied, chars, breaks };
+  }
+
+  /** The place of a copy that has lost to a later move. */
+  loser({ to, chars: pairs }: MovedLine): Followed | undefined {
+    const copies = pairs.map(({ copy }) => this.#lineage.of(copy));
+    const own = new Set(
+      copies.filter(char => char.copiedBy.length === 0 && currentOf(char).rank > char.rank),
+    );
+    const [winner] = [...own].map(char => currentOf(char).insertedBy);
+    // These are missing from the later copy. If its author saw one of them, only a part of the line has moved.
+    const rest = shownOf(copies).filter(char => char.source && surplusOf(char).length === 0);
+    if (!winner || !rest.every(char => areConcurrent(rootOf(char).insertedBy, winner))) return undefined;
+    const left = editsOf([...own]).filter(({ isAutomatic }) => isAutomatic);
+    const chars = this.#writtenIn(to, own, left);
+    const added = new Set(copies.filter(({ source }) => !source));
+    const surplus = new Set([...chars.flatMap(surplusOf), ...shownOf([...added])]);
+    const stranded = new Set(shownOf(chars).filter(char => !own.has(char) && !surplus.has(char)));
+    const carries = this.#carriesOf(chars, own, stranded, to);
+    return { surplus: [...surplus], carries, emptied: shownOf([...own]), chars, breaks: [] };
+  }
+
+  /** What others wrote at the start of the line before which the copy was inserted. The merge may put it before the copy. */
+  displaced({ lines, edit }: LoggedMove): Followed | undefined {
+    const { to, chars: pairs = [] } = lines[0] ?? {};
+    const [first] = pairs;
+    const last = lines.at(-1)?.to.end.id;
+    if (!to || !startsLine(to) || !first || !last) return undefined;
+    const anchor = this.#lineage.of(last);
+    const chars = this.#charsIn({ start: to.start, end: { id: first.copy, assoc: 1 } }).filter(
+      char => areConcurrent(char.insertedBy, edit) && !this.#claimed.has(char) && char.rank === 0,
+    );
+    if (anchor.insertedBy !== edit || chars.length === 0) return undefined;
+    const shown = shownOf(chars);
+    const lastBreak = shown.findLastIndex(({ at }) => this.#text.slice(at, at + 1) === '\n');
+    const carried = shown
+      .slice(lastBreak + 1)
+      .filter(({ at }, n, all) => at + all.length - n === this.#lineage.of(first.copy).at);
+    const carries = anchor.isShown ? [{ chars: carried, anchor, side: 'behind' } as const] : [];
+    return {
+      surplus: [],
+      carries,
+      emptied: [],
+      chars: chars.filter(({ copiedBy }) => copiedBy.length > 0),
+      breaks: [],
+    };
   }
 }
 
-export function followMoves(
-  chars: readonly Char[],
-  roles: Roles,
-  page: EditedText,
-  repair: Repair,
-): Replacement[] {
-  return [...movesIn(chars, roles, page)].flatMap(move => {
-    const { cut, old, passage } = move;
-    const edits = editsOf(passage).filter(edit => areConcurrent(edit, cut));
-    const latest = edits.filter(edit => !edits.some(other => other !== edit && after(other)(edit)));
-    return latest.flatMap(edit => {
-      // What the author began before hearing of the move counts up to its end.
-      const typed = split(passage, char => old.includes(char) || char.text === '\n')
-        .map(part => part.chars.filter(char => char.isShown && char.id.replicaId === edit.replicaId))
-        .filter(([first]) => areConcurrent(first?.insertedBy, cut));
-      const isTypedOn = (char: Char): boolean => typed.some(run => run.includes(char));
-      const view = passage.filter(char => isIn(after(edit), char) || isTypedOn(char));
-      // New lines above or below it stay where they were written.
-      const lines = split(view, ({ text }) => text === '\n').filter(line =>
-        line.chars.some(char => old.includes(char)),
-      );
-      const [line] = lines;
-      const knewAll = old.every(({ insertedBy }) => insertedBy === undefined || after(edit)(insertedBy));
-      if (line === undefined || lines.length > 1 || !knewAll) return [];
-      repair.linkedLines.push([old[0]?.at ?? 0, move.copy[0]?.at ?? 0]);
-      followTick(move, line.chars, roles, repair);
-      const words = line.chars.filter(char => old.includes(char) || roles.get(char)?.type !== 'prefix');
-      // A further word corrects nothing, and may be the start of a sentence.
-      const isAdded =
-        old.every(char => roles.has(char) || words.includes(char)) &&
-        split(words, isBlank).some(({ chars: word }) => word.length > 0 && word.every(isTypedOn));
-      const isShort = !isAdded && isShortValue(textOf(words.filter(isTypedOn)));
-      const found = isShort ? correctionOf(move, line.chars, edit, roles) : [];
-      const isCarried = !isShort && move.copy.every(({ isShown }) => isShown);
-      if (isCarried) carryProse(move, words, page.text, repair);
-      if (isCarried || found.length > 0) for (const { id } of passage) repair.followed.add(id);
-      return found;
-    });
-  });
+/** `edits`: the recent history of the text. */
+export function followMoves(text: Text, edits: readonly Edit[]): Followed[] {
+  const moves = edits.some(isUndo) || roundsOf(edits).length > 0 ? movesIn(text, edits) : [];
+  if (moves.length === 0) return [];
+  const follower = new Follower(text, new Lineage(text, edits, moves));
+  const found: Followed[] = [];
+  const families = new Set<unknown>();
+  const add = (followed: Followed | undefined): void => {
+    if (followed === undefined) return;
+    found.push({ ...followed, carries: followed.carries.filter(({ chars }) => chars.length > 0) });
+    for (const { family } of followed.chars) families.add(family);
+  };
+  for (const move of moves)
+    for (const line of move.lines) add(follower.source(line, move, ({ family }) => families.has(family)));
+  for (const move of moves) {
+    for (const line of move.lines) add(follower.loser(line));
+    add(follower.displaced(move));
+  }
+  return found;
 }

@@ -43,32 +43,58 @@ function prefixBefore(chars: readonly Char[], start: Char, edit: Edit, roles: Ro
   return roles.get(start)?.type !== 'prefix' && prefixOf(lead) === lead ? lead : '';
 }
 
-/** Words that were written in a line while someone deleted it must not run into the line below. */
-function startsBelowDeletedLines(chars: readonly Char[], roles: Roles): Map<Char, string> {
+/**
+ * Two lines are one only if someone joined them. Otherwise words that were written in a line while someone deleted it
+ * would run into its neighbour, as would the lines around one whose two breaks different people deleted.
+ */
+function startsOfGluedLines(chars: readonly Char[], roles: Roles): Map<Char, string> {
   const starts = new Map<Char, string>();
+  const isWord = (char: Char): boolean => !isBlank(char) && !roles.has(char);
   for (const { chars: line } of split(chars, ({ text, isShown }) => isShown && text === '\n')) {
-    const words = shownOf(line).filter(char => !isBlank(char) && !roles.has(char));
-    const written = words[0]?.insertedBy;
-    if (written === undefined || words.some(({ text }) => text === '|')) continue;
-    const breaks = line.filter(
-      ({ text, at }) => text === '\n' && (words[0]?.at ?? 0) < at && at <= (words.at(-1)?.at ?? 0),
-    );
-    const last = breaks.at(-1);
-    const deletion = last?.deletedBy[0];
-    if (last === undefined || deletion === undefined || !isIn(after(written), last)) continue;
-    // Whoever saw one of these words and deleted a break behind it has joined the lines on purpose.
-    const isJoined = breaks.some(({ deletedBy }) =>
-      deletedBy.some(edit => words.some(char => char.at < last.at && isIn(after(edit), char))),
-    );
-    const start = line.find(char => char.isShown && char.at >= last.at);
-    if (start && !isJoined) starts.set(start, prefixBefore(chars, start, deletion, roles));
+    const words = line.flatMap((char, n) => (char.isShown && isWord(char) ? n : []));
+    if (words.some(n => line[n]?.text === '|')) continue;
+    for (const [n, right] of words.entries()) {
+      const left = words[n - 1] ?? right;
+      const breaks = line.slice(left, right).filter(({ text }) => text === '\n');
+      const last = breaks.at(-1);
+      const deletion = last?.deletedBy[0];
+      if (last === undefined || deletion === undefined) continue;
+      const sides = [line.slice(0, left + 1).reverse(), line.slice(line.indexOf(last) + 1)];
+      const hasJoined = (edit: Edit): boolean =>
+        viewOf(breaks, after(edit)).length === 0 &&
+        sides.every(side =>
+          viewOf(side, after(edit))
+            .find(char => isWord(char) || char.text === '\n')
+            ?.text.trim(),
+        );
+      // People type on before the repair, so what counts is how each side began.
+      const beganApart = (side: readonly Char[]): boolean =>
+        shownOf(side).some(
+          char => isWord(char) && (!char.insertedBy || viewOf(breaks, after(char.insertedBy)).length > 0),
+        );
+      const start = line.find(char => char.isShown && char.at >= last.at);
+      if (start && sides.every(beganApart) && !breaks.some(({ deletedBy }) => deletedBy.some(hasJoined)))
+        starts.set(start, prefixBefore(chars, start, deletion, roles));
+    }
   }
   return starts;
 }
 
+/** Markdown counts a line without marks to the item above it. A paragraph whose author saw no item there stays one. */
+function startsBelowNewItems(chars: readonly Char[], roles: Roles): Char[] {
+  const lines = split(shownOf(chars), ({ text }) => text === '\n');
+  return lines.flatMap(({ lead, chars: [first] }, n) => {
+    const prefix = lines[n - 1]?.chars.filter(char => roles.get(char)?.type === 'prefix') ?? [];
+    const sign = prefix.findLast(({ text }) => /[-*+.)]/.test(text));
+    if (!first || isBlank(first) || /prefix|rule|fence/.test(roles.get(first)?.type ?? '')) return [];
+    return areConcurrent(sign?.insertedBy, lead?.insertedBy) && first.text !== '|' ? first : [];
+  });
+}
+
 /** The characters before which a line must begin, each with the prefix that its author wrote behind. */
 export function lineStartsIn(chars: readonly Char[], roles: Roles): Map<Char, string> {
-  const starts = startsBelowDeletedLines(chars, roles);
+  const starts = startsOfGluedLines(chars, roles);
+  for (const start of startsBelowNewItems(chars, roles)) starts.set(start, '');
   const words = chars.flatMap((char, at) =>
     char.isShown && (char.text === '\n' || !(isBlank(char) || roles.has(char))) ? { ...char, at } : [],
   );

@@ -1,11 +1,11 @@
 /** Finds the lines that a merge or an undo may have damaged, and reads their weaves from the text and the log. */
 import { Text as Lines } from '@codemirror/state';
 import type { DocumentId } from '../../../base/ids.ts';
-import type { OpId } from '../../../crdt/context.ts';
 import { runsOf } from '../../../crdt/text/deleted-text.ts';
 import { idAt } from '../../../crdt/text/id-range.ts';
 import type { TextOp } from '../../../crdt/text/messages.ts';
 import type { Text } from '../../../crdt/text/text.ts';
+import { hasPersonalEdit } from '../../../replica/documents/automatic-edits.ts';
 import { clocksOf } from '../../../replica/log/concurrent-batches.ts';
 import type { Replica } from '../../../replica/replica.ts';
 import { placeOfCharacter } from '../../../space/tables/labels.ts';
@@ -14,7 +14,7 @@ import { fenceOf, withContext } from '../../editor/markup/layout.ts';
 import { readRoles } from '../../editor/markup/read.ts';
 import { textOf, unitsOf } from '../../editor/markup/roles.ts';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
-import { isUndo, roundsOf, unreadable, type Char, type Edit } from './weave.ts';
+import { charsOf, isUndo, roundsOf, unreadable, type Char, type Edit } from './weave.ts';
 import { olderInserts } from './older-inserts.ts';
 import { textOpsIn, carriedOpsIn, type Batches } from '../../../replica/documents/text-ops.ts';
 
@@ -45,15 +45,12 @@ export function editsIn(window: Batches, log: Replica): ReadonlyMap<DocumentId, 
           order,
           wallMs: batch.stamp.wallMs,
           ops: withoutLargeDeletion(ops),
+          isAutomatic: !hasPersonalEdit(batch, documentId),
         });
       texts.set(documentId, edits);
     }
   return texts;
 }
-
-/** The first character that an operation inserts or deletes, and how many. */
-const charsOf = (op: TextOp): readonly [OpId, number] =>
-  op.type === 'delete' ? [op.target, op.length] : [op.id, op.type === 'insert' ? op.text.length : 0];
 
 interface Region {
   readonly from: number;

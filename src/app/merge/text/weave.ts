@@ -18,7 +18,13 @@ export interface Edit {
   /** Comparable only among one author's edits. */
   readonly wallMs: number;
   readonly ops: readonly TextOp[];
+  /** A repair, and nothing that a person did. */
+  readonly isAutomatic: boolean;
 }
+
+/** The first character that an operation inserts or deletes, and how many. */
+export const charsOf = (op: TextOp): readonly [OpId, number] =>
+  op.type === 'delete' ? [op.target, op.length] : [op.id, op.type === 'insert' ? op.text.length : 0];
 
 /** One UTF-16 unit. */
 export interface Char {
@@ -51,7 +57,8 @@ export const isIn = (version: Version, { insertedBy, deletedBy }: Char): boolean
   (insertedBy === undefined || version(insertedBy)) && !deletedBy.some(version);
 export const viewOf = (chars: readonly Char[], version: Version): Char[] =>
   chars.filter(char => isIn(version, char));
-export const shownOf = (chars: readonly Char[]): Char[] => chars.filter(({ isShown }) => isShown);
+export const shownOf = <One extends Char>(chars: readonly One[]): One[] =>
+  chars.filter(({ isShown }) => isShown);
 export { isBlank, textOf };
 
 /** Joins the halves of surrogate pairs. */
@@ -118,18 +125,12 @@ export class Repair {
   /** Positions. */
   readonly deleted = new Set<number>();
   readonly inserted = new Map<number, string>();
-  /** The new content of boxes, by position. They may lie in any weave, so they are written after all of those. */
-  readonly ticks = new Map<number, string>();
   /** What an author wrote that has no place any more. */
   readonly displaced: { readonly char: Char; readonly text: string }[] = [];
   /** The first character of each longer rival. */
   readonly rivals: Char[] = [];
-  /** Positions on lines that are repaired together or not at all: a moved line's two places, or those that a pair spans. */
+  /** Positions on lines that are repaired together or not at all: those that a pair spans. */
   readonly linkedLines: (readonly number[])[] = [];
-  /** The characters at the old places of those lines, which no other repair should compare. */
-  readonly followed = new Set<OpId>();
-  /** Prose that follows its moved line, to behind the character `place`. */
-  readonly carried: { readonly chars: readonly Char[]; readonly place: OpId }[] = [];
 
   delete(chars: readonly Char[]): void {
     for (const char of shownOf(chars)) this.deleted.add(char.at);

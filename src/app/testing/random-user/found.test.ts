@@ -1,38 +1,17 @@
 /** Reported faults, and shrunk stories of the random user. They are written out, since a seed's story changes with the commands. */
 import { afterEach, expect, test } from 'vitest';
-import type { Device, Driver } from './driver.ts';
+import type { Driver } from './driver.ts';
 import { openInPage } from './in-page.ts';
 import { textsOn } from './screen.ts';
-
-/** `place`: some of the text, with `‸` at the caret or at both ends of the selection; if empty, the caret stays. `keys`: text, with named keys in braces. */
-type Turn = readonly [device: number, place: string, keys: string] | 'meet';
+import { act, takeTurns, type Turn } from './turns.ts';
 
 let driver: Driver;
 afterEach(() => driver.close());
 
-async function act(device: Device, place: string, keys: string): Promise<void> {
-  await device.focus();
-  if (place !== '') {
-    const start = (await device.look()).source.indexOf(place.replaceAll('‸', ''));
-    expect(start, place).toBeGreaterThanOrEqual(0);
-    const anchor = start + place.indexOf('‸');
-    await device.select(anchor, Math.max(anchor, start + place.lastIndexOf('‸') - 1));
-  }
-  for (const [part, name] of keys.matchAll(/\{(.+?)\}|[^{]+/g))
-    if (name === 'cut') await device.copy(true);
-    else if (name === 'reload') await device.reload();
-    else if (name === 'paste') await device.paste();
-    else await (name ? device.press(name) : device.type(part));
-}
-
-/** Turns are concurrent until the devices meet. A third device only repairs. */
+/** A third device only repairs. */
 async function merged(text: string, turns: readonly Turn[]): Promise<string> {
   driver = await openInPage(3, text);
-  for (const turn of [...turns, 'meet'] as const)
-    await (turn === 'meet' ? driver.settle() : act(driver.devices[turn[0]]!, turn[1], turn[2]));
-  const sources = await Promise.all(driver.devices.map(async device => (await device.look()).source));
-  expect(new Set(sources).size).toBe(1);
-  return sources[0]!;
+  return takeTurns(driver, turns);
 }
 
 type Story = readonly [name: string, text: string, turns: readonly Turn[], result: RegExp];
@@ -103,13 +82,13 @@ const stories: readonly Story[] = [
     /^(?![^]*\d{4})(?=[^]*305)[^]*601 ef gh/,
   ],
   [
-    'no version brings back a line that someone has joined',
+    'two lines stay apart when each of two people deletes one break between them',
     'ab\n\ncd ef',
     [
       [0, 'a‸b\n‸', '305'],
       [1, '‸\ncd ‸ef', 'xy'],
     ],
-    /^a305 ?xyef$/,
+    /^a305\nxyef$/,
   ],
   [
     'two people on one empty line get two lines',
@@ -415,7 +394,7 @@ const stories: readonly Story[] = [
     '[MERGE8] what is written at the old place later stays there',
     'Fee 120\nCook',
     [[0, 'Fee‸', '{Alt-ArrowDown}'], [1, '‸120‸', '35'], 'meet', [1, '‸Cook', 'We all '], [0, 'Cook‸', 's']],
-    /^We all Cooks\nFee 120$/,
+    /^We all Cooks\nFee 35$/,
   ],
 ];
 
@@ -468,10 +447,10 @@ test('values from before an erasure compete', { tags: 'rest' }, async () => {
 });
 
 test.for([
-  ['‸120‸', '150', 'The fee is 120 / 150 euros.'],
-  ['12‸0‸', '5', 'The fee is 120 / 125 euros.'],
+  ['‸120‸', '150', 'The fee is 150 euros.'],
+  ['12‸0‸', '5', 'The fee is 125 euros.'],
   ['is ‸', 'not ', 'The fee is not 120 euros.'],
-  ['‸ euros‸', '{Delete}', 'The fee is 120 euros. / 120.'],
+  ['‸ euros‸', '{Delete}', 'The fee is 120.'],
 ] as const)(
   'a correction at %s follows its moved paragraph',
   { tags: 'rest' },

@@ -1,0 +1,144 @@
+/**
+ * Which characters are copies of one another, from the log. A move and a restore both delete a character and write a
+ * new one. The **family** of a character is its original with all copies, and stands for one character of the page.
+ */
+import { opKey, type OpId } from '../../../crdt/context.ts';
+import { idAt, lengthOfRanges } from '../../../crdt/text/id-range.ts';
+import type { RestoreOp } from '../../../crdt/text/messages.ts';
+import type { Text } from '../../../crdt/text/text.ts';
+import { compareMoves, decodeMove, movedUnitsMax, type Move } from '../../../space/pages/moves.ts';
+import { placeOfCharacter } from '../../../space/tables/labels.ts';
+import { after, charsOf, isIn, type Char, type Edit } from './weave.ts';
+
+/** Its `text` is not read. */
+export interface Instance extends Char {
+  /** One array for all its members. */
+  family: Instance[];
+  /** What it is a copy of. */
+  source?: Instance;
+  /** The edits that made copies of it. */
+  readonly copiedBy: Edit[];
+  /** Counts the moves in their order, up to the last one that led here. A copy never has a lower rank than its source. */
+  rank: number;
+}
+
+export interface LoggedMove extends Move {
+  readonly edit: Edit;
+}
+
+/** The index of operations has an entry for this many ids. */
+const bucketLength = 64;
+const bucketOf = ({ replicaId }: OpId, counter: number): string =>
+  `${replicaId} ${String(Math.floor(counter / bucketLength))}`;
+
+export const movesIn = (text: Text, edits: readonly Edit[]): LoggedMove[] =>
+  edits
+    .flatMap(edit =>
+      edit.ops.flatMap(op => {
+        const move = op.type === 'mark' ? decodeMove(text, op) : undefined;
+        return move ? { ...move, edit } : [];
+      }),
+    )
+    .sort(compareMoves);
+
+export class Lineage {
+  readonly #text: Text;
+  readonly #instances = new Map<string, Instance>();
+  readonly #index = new Map<string, { readonly op: Edit['ops'][number]; readonly edit: Edit }[]>();
+
+  /** `moves`: those of `edits`, from `movesIn`. */
+  constructor(text: Text, edits: readonly Edit[], moves: readonly LoggedMove[]) {
+    this.#text = text;
+    for (const edit of edits)
+      for (const op of edit.ops) {
+        const [id, length] = charsOf(op);
+        for (let at = id.counter - (id.counter % bucketLength); at < id.counter + length; at += bucketLength)
+          if (!this.#index.get(bucketOf(id, at))?.push({ op, edit }))
+            this.#index.set(bucketOf(id, at), [{ op, edit }]);
+      }
+    for (const edit of edits) {
+      for (const op of edit.ops) if (op.type === 'restore') this.#addRestore(op, edit);
+      for (const [n, move] of moves.entries()) if (move.edit === edit) this.#addMove(move, n + 1);
+    }
+  }
+
+  of(id: OpId): Instance {
+    const known = this.#instances.get(opKey(id));
+    if (known) return known;
+    const { at = 0, isShown = false } = placeOfCharacter(this.#text, id) ?? {};
+    const instance: Instance = {
+      id,
+      at,
+      isShown,
+      text: '',
+      deletedBy: [],
+      family: [],
+      copiedBy: [],
+      rank: 0,
+    };
+    instance.family.push(instance);
+    for (const { op, edit } of this.#index.get(bucketOf(id, id.counter)) ?? []) {
+      const [{ counter }, length] = charsOf(op);
+      if (id.counter < counter || id.counter >= counter + length) continue;
+      if (op.type === 'insert') instance.insertedBy = edit;
+      else instance.deletedBy.push(edit);
+    }
+    this.#instances.set(opKey(id), instance);
+    return instance;
+  }
+
+  #addRestore({ id, ranges }: RestoreOp, edit: Edit): void {
+    let offset = -lengthOfRanges(ranges);
+    if (-offset > 2 * movedUnitsMax) return;
+    for (const { target, length } of ranges)
+      for (let n = 0; n < length; n++) link(this.of(idAt(target, n)), this.of(idAt(id, offset++)), edit, 0);
+  }
+
+  #addMove({ lines, edit }: LoggedMove, rank: number): void {
+    for (const { source, copy } of lines.flatMap(({ chars }) => chars)) {
+      const old = source && this.of(source);
+      // A record counts only for what its author has deleted.
+      if (old?.deletedBy.some(({ replicaId }) => replicaId === edit.replicaId))
+        link(old, this.of(copy), edit, rank);
+    }
+  }
+}
+
+function link(source: Instance, copy: Instance, edit: Edit, rank: number): void {
+  source.copiedBy.push(edit);
+  copy.source ??= source;
+  copy.rank = Math.max(copy.rank, source.rank, rank);
+  if (copy.family === source.family) return;
+  for (const member of copy.family) {
+    source.family.push(member);
+    member.family = source.family;
+  }
+}
+
+export const isMovedBy = ({ copiedBy }: Instance, { replicaId }: Edit): boolean =>
+  copiedBy.some(edit => edit.replicaId === replicaId);
+
+/** Whether a person meant the character to go. Otherwise it was moved, or was one of two copies, or a repair took it. */
+export const isMeant = (instance: Instance, deletion: Edit): boolean =>
+  !deletion.isAutomatic &&
+  !isMovedBy(instance, deletion) &&
+  !instance.family.some(other => isIn(after(deletion), other));
+
+export const meantDeletionsOf = ({ family }: Instance): Edit[] =>
+  family.flatMap(member => member.deletedBy.filter(edit => isMeant(member, edit)));
+
+/** The member with the highest rank, preferring those that are shown. */
+export const bestOf = (members: readonly Instance[]): Instance | undefined =>
+  members.toSorted((a, b) => Number(b.isShown) - Number(a.isShown) || b.rank - a.rank)[0];
+
+/**
+ * The shown members that must go: those that a deletion did not reach, and all but those of the latest move. Ranks only
+ * rise, so devices that know different moves never delete every copy. Equal ones are left to `deleteDuplicates`.
+ */
+export function surplusOf(instance: Instance): Instance[] {
+  const shown = instance.family.filter(({ isShown }) => isShown);
+  const deletions = meantDeletionsOf(instance);
+  const alive = shown.filter(({ insertedBy }) => deletions.every(after(insertedBy)));
+  const rank = bestOf(alive)?.rank;
+  return shown.filter(member => !alive.includes(member) || member.rank !== rank);
+}

@@ -1,0 +1,201 @@
+/** Moves beside other people's edits, in real editors on real replicas. All three devices repair at once. */
+import fc from 'fast-check';
+import { afterEach, expect, test } from 'vitest';
+import { openPeerloom } from '../../testing/merging/peerloom.ts';
+import { runStory } from '../../testing/merging/run-story.ts';
+import { storyKinds } from '../../testing/merging/stories.ts';
+import type { Driver } from '../../testing/random-user/driver.ts';
+import { openInPage } from '../../testing/random-user/in-page.ts';
+import { takeTurns, type Turn } from '../../testing/random-user/turns.ts';
+
+let driver: Driver | undefined;
+afterEach(() => driver?.close());
+
+const list = '- [ ] Nets\n- [ ] Rope\n- [ ] Oars for 120\n- [ ] Tent';
+
+/** The list after these turns, without its boxes unless they are ticked. */
+async function merged(turns: readonly Turn[], text = list): Promise<string> {
+  await driver?.close();
+  driver = await openInPage(3, `# Trip\n\n${text}\n\nEnd`);
+  const source = await takeTurns(driver, turns);
+  return source.slice('# Trip\n\n'.length, -'\n\nEnd'.length).replaceAll('[ ] ', '');
+}
+
+type Keys = readonly (readonly [place: string, keys: string])[];
+const by = (device: number, keys: Keys): Turn[] => keys.map(one => [device, ...one]);
+
+/** Each puts the oars above the rope. */
+const moves = {
+  up: [['Oars‸', '{Alt-ArrowUp}']],
+  'the neighbour down': [['Rope‸', '{Alt-ArrowDown}']],
+  'up twice and down': [['Oars‸', '{Alt-ArrowUp}{Alt-ArrowUp}{Alt-ArrowDown}']],
+  'cut and paste': [
+    ['‸- [ ] Oars for 120\n‸', '{cut}'],
+    ['‸Rope', '{paste}'],
+  ],
+  'cut and paste of the line at the caret': [
+    ['Oars‸', '{cut}'],
+    ['Rope‸', '{paste}'],
+  ],
+  'up, undone and redone': [['Oars‸', '{Alt-ArrowUp}{Mod-z}{Mod-Shift-z}']],
+} satisfies Record<string, Keys>;
+
+/** What someone else does meanwhile, and what stands between the nets and the rope afterwards. */
+const edits = {
+  deleting: [[['‸- [ ] Oars for 120\n‸', '{Backspace}']], ''],
+  'deleting backwards': [[['‸\n- [ ] Oars for 120‸', '{Backspace}']], ''],
+  moving: [moves.up, '- Oars for 120\n'],
+  'styling and moving': [[['‸for‸', '{Mod-b}{Alt-ArrowUp}']], '- Oars **for** 120\n'],
+  'moving and typing': [[['120‸', '{Alt-ArrowUp} euros']], '- Oars for 120 euros\n'],
+  indenting: [[['Oars‸', '{Tab}']], '  - Oars for 120\n'],
+  styling: [[['‸Oars for‸', '{Mod-b}']], '- **Oars for** 120\n'],
+  ticking: [[['Oars‸', '{Mod-Enter}']], '- [x] Oars for 120\n'],
+  correcting: [[['‸120‸', '150']], '- Oars for 150\n'],
+  typing: [[['120‸', ' euros']], '- Oars for 120 euros\n'],
+  splitting: [[['Oars ‸', '\n']], '- Oars \n- for 120\n'],
+  'adding a child': [[['120‸', '\n{Tab}Long']], '- Oars for 120\n  - Long\n'],
+  'deleting and undoing': [[['‸- [ ] Oars for 120\n‸', '{Backspace}{Mod-z}']], '- Oars for 120\n'],
+} satisfies Record<string, readonly [Keys, string]>;
+
+type Pair = readonly [move: keyof typeof moves, edit: keyof typeof edits, mover: number];
+const pairs = Object.keys(moves)
+  .flatMap(move => Object.keys(edits).flatMap(edit => [0, 1].map(mover => [move, edit, mover] as Pair)))
+  // An item cannot keep a parent that moves below it. And two who delete the same line break leave an empty line.
+  .filter(
+    ([move, edit]) => move !== 'the neighbour down' || !['indenting', 'deleting backwards'].includes(edit),
+  );
+
+async function expectOneLine(some: readonly Pair[]): Promise<void> {
+  for (const [move, edit, mover] of some) {
+    const [keys, line] = edits[edit];
+    const text = await merged([...by(mover, moves[move]), ...by(1 - mover, keys)]);
+    expect.soft(text, `${move} beside ${edit}, ${String(mover)}`).toBe(`- Nets\n${line}- Rope\n- Tent`);
+  }
+}
+
+test('[MERGE8] a moved line that someone else deletes, moves or corrects stays one line', () =>
+  expectOneLine([
+    ['up', 'deleting', 0],
+    ['up', 'moving', 0],
+    ['cut and paste', 'correcting', 1],
+  ]));
+
+test('[MERGE8] so it does for any move and any edit', { tags: 'rest' }, () =>
+  expectOneLine(fc.sample(fc.noBias(fc.constantFrom(...pairs)), 15)),
+);
+
+test('[MERGE8] so it does for every move and every edit', { tags: 'slow' }, () => expectOneLine(pairs));
+
+const up: Turn = [0, 'Oars‸', '{Alt-ArrowUp}'];
+const undoBy = (device: number): Turn => [device, '', '{Mod-z}'];
+
+test.for<readonly [string, readonly Turn[], string]>([
+  [
+    'the move, with what was typed since',
+    [up, 'meet', [1, '‸120‸', 'all'], 'meet', undoBy(0)],
+    '- Nets\n- Rope\n- Oars for all\n- Tent',
+  ],
+  [
+    'the move, while someone types',
+    [up, 'meet', [1, '120‸', ' euros'], undoBy(0)],
+    '- Nets\n- Rope\n- Oars for 120 euros\n- Tent',
+  ],
+  [
+    'nothing of a move that a later one has overridden',
+    [up, [0, 'End‸', ''], 'meet', [1, 'Oars‸', '{Alt-ArrowUp}'], 'meet', undoBy(0)],
+    '- Oars for 120\n- Nets\n- Rope\n- Tent',
+  ],
+  [
+    'words that someone has moved since',
+    [[1, '‸120‸', 'all'], 'meet', up, 'meet', undoBy(1)],
+    '- Nets\n- Oars for 120\n- Rope\n- Tent',
+  ],
+  [
+    'a correction that followed the line',
+    [up, [1, '‸120‸', 'all'], 'meet', undoBy(1)],
+    '- Nets\n- Oars for 120\n- Rope\n- Tent',
+  ],
+  [
+    'a deletion that followed the line',
+    [up, [1, '‸- [ ] Oars for 120\n‸', '{Backspace}'], 'meet', undoBy(1)],
+    '- Nets\n- Rope\n- Oars for 120\n- Tent',
+  ],
+])('[MERGE8] undo takes back %s', { tags: 'rest' }, async ([, turns, text]) => {
+  expect(await merged(turns)).toBe(text);
+});
+
+test('[MERGE2] two corrections in a moved line compete', { tags: 'rest' }, async () => {
+  const text = await merged([up, [1, '‸120‸', '150'], [2, '‸120‸', '180']]);
+  expect(text).toMatch(/^- Nets\n- Oars for 1[58]0\n- Rope\n- Tent$/);
+  expect((await driver!.devices[0]!.look()).conflicts.flat().sort()).toEqual(['150', '180']);
+});
+
+test('[MERGE8] a line that is pasted long after its cut outlasts a move', { tags: 'rest' }, async () => {
+  const text = await merged([up, [1, 'Oars‸', '{cut}'], 'meet', [1, 'Nets‸', '{paste}']]);
+  expect(text).toBe('- Oars for 120\n- Nets\n- Rope\n- Tent');
+});
+
+test.for<readonly [string, string, readonly Turn[], string]>([
+  [
+    'the lines around one whose breaks two people delete stay apart',
+    'A\nB\nC',
+    [
+      [0, '‸B\n‸', '{Backspace}'],
+      [1, '‸\nB‸', '{Backspace}'],
+    ],
+    'A\nC',
+  ],
+  [
+    'a new paragraph does not become part of a new item',
+    'A',
+    [
+      [0, '‸A', '- '],
+      [1, 'A‸', '\nB'],
+    ],
+    '- A\n\nB',
+  ],
+  [
+    'an item is as deep as its author made it',
+    '1. A B\n2. C',
+    [
+      [0, '‸A‸', '{Backspace}'],
+      [1, 'C‸', '{Tab}'],
+    ],
+    '1.  B\n    1. C',
+  ],
+  [
+    'a list that undo has made text stays text',
+    'A\n\nB',
+    [
+      [0, '‸B', '- {Mod-z}'],
+      [1, 'B‸', ' **c**'],
+    ],
+    'A\n\n\\- B **c**',
+  ],
+])('[MERGE9] %s', { tags: 'rest' }, async ([, text, turns, result]) => {
+  expect(await merged(turns, text)).toBe(result);
+});
+
+test('the judge of `bench -- merging` passes a sound merge, and finds a doubled line', async () => {
+  await driver?.close();
+  driver = undefined;
+  const story = storyKinds.moves(1);
+  const [[move] = []] = story.apart.filter(([step]) => step?.name === 'moveUp');
+  const twice = { ...story, apart: [[move!], [move!]], afterwards: [] };
+  const doubling: typeof openPeerloom = async (people, text) => {
+    const engine = await openPeerloom(people, text);
+    const [editor] = engine.editors;
+    const page = () => editor!.page().flatMap(line => (line.text.includes(move!.word) ? [line, line] : line));
+    let isMerged = false;
+    return {
+      ...engine,
+      editors: engine.editors.map(one => ({ ...one, page: () => (isMerged ? page() : one.page()) })),
+      async merge() {
+        await engine.merge();
+        isMerged = true;
+      },
+    };
+  };
+  expect((await runStory(openPeerloom, twice)).damage).toEqual([]);
+  expect((await runStory(doubling, twice)).damage).toContain(`doubled ${move!.word}`);
+});

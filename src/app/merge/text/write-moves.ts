@@ -1,0 +1,82 @@
+/** Writes what moved-text.ts has found. It works with ids, since each step shifts the positions of the others. */
+import { knownText, type KnownText } from '../../../crdt/text/deleted-text.ts';
+import { idAt } from '../../../crdt/text/id-range.ts';
+import type { TextTransaction } from '../../../crdt/undo/text-transaction.ts';
+import { placeOfCharacter } from '../../../space/tables/labels.ts';
+import { lineAt } from '../../../space/tables/syntax.ts';
+import { runsOf } from '../../editor/markup/roles.ts';
+import type { PageSession } from '../../session/document-session.ts';
+import { recordRestores } from '../../tables/duplicates.ts';
+import type { Carry, Followed } from './moved-text.ts';
+import type { Char } from './weave.ts';
+
+/** The positions in whose lines it has work to do. */
+export const positionsOf = ({ surplus, carries }: Followed): number[] =>
+  [...surplus, ...carries.flatMap(({ chars, anchor }) => [anchor, ...chars])].map(({ at }) => at);
+
+/** The stretches of those that are still shown, the last one first. */
+function stretchesOf({ text }: TextTransaction, chars: readonly Char[]): { from: number; to: number }[] {
+  const places = chars.flatMap(({ id }) => placeOfCharacter(text, id) ?? []).filter(({ isShown }) => isShown);
+  const positions = [...new Set(places.map(({ at }) => at))].sort((a, b) => a - b);
+  return runsOf(positions, (a, b) => a + 1 === b)
+    .map(([from = 0, ...more]) => ({ from, to: from + 1 + more.length }))
+    .reverse();
+}
+
+function targetOf({ text }: TextTransaction, { anchor, side }: Carry): number {
+  const id = anchor.isShown ? (text.extras?.restores.current(anchor.id) ?? anchor.id) : anchor.id;
+  const { at = 0, isShown = false } = placeOfCharacter(text, id) ?? {};
+  if (side === 'before' || side === 'behind') return at + Number(side === 'behind' && isShown);
+  const line = lineAt(text.toString(), at);
+  return side === 'line-start' ? line.from : line.to;
+}
+
+/** By a restore, so that its author's caret and undo follow, and the copies of several devices become one. */
+function carry(edit: TextTransaction, one: Carry): void {
+  const { text } = edit;
+  const pieces: KnownText[] = [];
+  for (const { from, to } of stretchesOf(edit, one.chars)) {
+    pieces.unshift(...knownText(text.tree, from, to));
+    edit.replace(from, to);
+  }
+  let place = text.relativePosition(targetOf(edit, one), -1).id;
+  // A restore needs a character to stand behind.
+  if (place === null) {
+    edit.replace(0, 0, pieces.map(piece => piece.text).join(''));
+    return;
+  }
+  for (const piece of pieces) {
+    edit.restore([{ ...piece, place }]);
+    const last = idAt(piece.id, piece.text.length - 1);
+    place = text.extras?.restores.current(last) ?? last;
+  }
+}
+
+function deleteEmptyLines(edit: TextTransaction, chars: readonly Char[]): void {
+  const markdown = edit.text.toString();
+  const positions = new Set(chars.map(({ id }) => placeOfCharacter(edit.text, id)?.at ?? 0));
+  for (const at of [...positions].sort((a, b) => b - a)) {
+    if (lineAt(markdown, at).text !== '' || edit.text.length === 0) continue;
+    const from = Math.min(at, edit.text.length - 1);
+    edit.replace(from, from + 1);
+  }
+}
+
+export function writeMoves(page: PageSession, followed: readonly Followed[]): void {
+  page.transact(edit =>
+    edit.untracked(() => {
+      // From the end, so that what goes to one place keeps its order.
+      for (const one of followed.flatMap(({ carries }) => carries).reverse()) carry(edit, one);
+      for (const { from, to } of stretchesOf(
+        edit,
+        followed.flatMap(({ surplus }) => surplus),
+      ))
+        edit.replace(from, to);
+      deleteEmptyLines(
+        edit,
+        followed.flatMap(({ emptied }) => emptied),
+      );
+      recordRestores(edit);
+    }),
+  );
+}

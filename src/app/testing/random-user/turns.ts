@@ -1,0 +1,38 @@
+/** Written-out stories: keys at places, on devices that are apart until they meet. */
+import { assert } from '../../../base/assert.ts';
+import type { Device, Driver } from './driver.ts';
+
+/** `place`: some of the text, with `‸` at the caret or at both ends of the selection; if empty, the caret stays. `keys`: text, with named keys in braces. */
+export type Turn = readonly [device: number, place: string, keys: string] | 'meet';
+
+export async function act(device: Device, place: string, keys: string): Promise<void> {
+  await device.focus();
+  if (place !== '') {
+    const start = (await device.look()).source.indexOf(place.replaceAll('‸', ''));
+    assert(start >= 0, `the page has "${place}"`);
+    const anchor = start + place.indexOf('‸');
+    await device.select(anchor, Math.max(anchor, start + place.lastIndexOf('‸') - 1));
+  }
+  for (const [part, name] of keys.matchAll(/\{(.+?)\}|[^{]+/g))
+    if (name === 'cut') await device.copy(true);
+    else if (name === 'reload') await device.reload();
+    else if (name === 'paste') await device.paste();
+    else await (name ? device.press(name) : device.type(part));
+}
+
+/** Turns are concurrent until the devices meet. Returns the text, which all must have in the end. */
+export async function takeTurns(driver: Driver, turns: readonly Turn[]): Promise<string> {
+  for (const turn of [...turns, 'meet'] as const) {
+    if (turn === 'meet') {
+      await driver.settle();
+      continue;
+    }
+    const [number, place, keys] = turn;
+    const device = driver.devices[number];
+    assert(device !== undefined, 'the story has this device');
+    await act(device, place, keys);
+  }
+  const sources = await Promise.all(driver.devices.map(async device => (await device.look()).source));
+  assert(new Set(sources).size === 1, 'all devices have one text');
+  return sources[0] ?? '';
+}

@@ -16,7 +16,14 @@ import { wordsFrom } from '../block-marks.ts';
 import { completeEdit, extentOf, isVerbatim, regionAround, type Completion } from './complete-edit.ts';
 import { asOneKey, editContextOf, composed, endComposed, isComposed, onComposition } from './composed.ts';
 import { beginsLine, fenceOf, isRule } from './layout.ts';
-import { escapesFor, literalIndent, literalSigns } from './typed-text.ts';
+import {
+  escapedShortcut,
+  escapesFor,
+  literalHashes,
+  literalIndent,
+  literalSigns,
+  shortcutEscape,
+} from './typed-text.ts';
 import { emphasisAt, endTypingOnLeave, keepTyping, setTyping, typing } from './typing-state.ts';
 import { prefixOf } from '../../../workspace/text/line-marks.ts';
 import { keepLists } from '../keep-lists.ts';
@@ -39,6 +46,7 @@ function isPlain({ startState: { doc } }: Transaction, { from, to }: Stretch, in
   const lead = line.text.slice(0, at);
   return (
     to <= line.to &&
+    !/#\s.*#/.test(line.text + inserted) &&
     !/[\n*_~`[\]()\\:;>]/.test(around) &&
     /\p{L}(?!\])|\|/u.test(lead) &&
     lead.lastIndexOf('](') <= lead.lastIndexOf(')')
@@ -69,6 +77,18 @@ function completeTyping(transaction: Transaction, from: number, to: number): Tra
   // A third dash makes a rule of two that were text.
   if (line.text === '\\--' && text === '-')
     return [{ changes: { from: line.from, to: line.from + 1, insert: '\n' }, sequential: true }];
+  const escape = shortcutEscape(line.text.slice(0, from - line.from), text);
+  if (escape !== undefined)
+    return [{ changes: { from: line.from + escape, to: line.from + escape + 1 }, sequential: true }];
+  const shortcut = escapedShortcut(newDoc, to);
+  if (shortcut !== undefined) {
+    const signs = ChangeSet.of(shortcut.changes, newDoc.length);
+    const styled = completeEdit(startState, changes.compose(signs), {
+      origin: 'typed',
+      restyled: [shortcut.words],
+    });
+    return [{ changes: signs, sequential: true }, specOf(styled, newSelection.map(signs))];
+  }
   // A cell's field has escaped these already.
   const signs = transaction.isUserEvent('input.type.cell')
     ? []
@@ -133,7 +153,7 @@ function completeOther(transaction: Transaction, origin: 'pasted' | 'command'): 
   ];
 }
 
-/** Adds what lists and indentation need after `specs`, whose changes are sequential. */
+/** Adds what lists, headings and indentation need after `specs`, whose changes are sequential. */
 function withLists(transaction: Transaction, specs: readonly TransactionSpec[]): TransactionSpec[] {
   const { startState, changes, newDoc, newSelection } = transaction;
   const completion = specs.reduce(
@@ -150,9 +170,16 @@ function withLists(transaction: Transaction, specs: readonly TransactionSpec[]):
   const lists = isByHand
     ? ChangeSet.empty(completion.newLength)
     : keepLists(startState.doc, changes, completion);
-  const all = [...specs, { changes: lists, sequential: true }];
+  const listed = completion.compose(lists);
+  const hashes = ChangeSet.of(
+    transaction.isUserEvent('input.paste')
+      ? []
+      : literalHashes(startState.doc, changes.compose(listed), listed.apply(newDoc)),
+    listed.newLength,
+  );
+  const all = [...specs, { changes: lists.compose(hashes), sequential: true }];
   if (transaction.isUserEvent('input.paste') || newDoc.lines > startState.doc.lines + 2) return all;
-  const both = completion.compose(lists);
+  const both = listed.compose(hashes);
   const doc = both.apply(newDoc);
   const caret = both.mapPos(newSelection.main.head);
   const indent = ChangeSet.of(literalIndent(doc, doc.lineAt(caret)), doc.length);

@@ -8,6 +8,8 @@ import { PlainPage } from '../../testing/plain-page.ts';
 import { PlainValues } from '../../testing/plain-session.ts';
 import { press, type, useClipboard } from '../../testing/random-user/keyboard.ts';
 import { openEditor, type PageEditor } from '../editor.ts';
+import { listDepthMax } from '../../../workspace/text/syntax/parser.ts';
+import { setLineStyle } from '../line-styles.ts';
 import { linkTo } from '../link-edits.ts';
 import { focusCaret } from '../preview/cell-editor.ts';
 import { preview } from '../preview/preview.ts';
@@ -299,4 +301,81 @@ test('Enter and Alt+↑ leave a line alone in which someone else has their caret
   expect(page.edits.at(-1)?.map(({ insert }) => insert)).toEqual(['', '\n- a']);
   await type('\nb');
   expect(page.text()).toBe('- \n- b\n- a');
+});
+
+test.each([
+  ['- Food‸', '{Shift-Enter}for all\nTent', '- Food\n  for all\n- Tent'],
+  [
+    '1. A\n   - [x] Food‸',
+    '{Shift-Enter}b{Shift-Enter}c\nTent',
+    '1. A\n   - [x] Food\n     b\n     c\n   - [ ] Tent',
+  ],
+])('Enter in a further line of an item begins the next item: %j', async (marked, keys, text) => {
+  expect(await afterKeys(marked, keys)).toBe(text);
+});
+
+test.each([
+  ['- ‸Food\n  - Rye\n    - Dark\n- Tent‸', 'numbered', '1. Food\n   1. Rye\n      1. Dark\n1. Tent'],
+  ['- ‸Food‸\n  - Rye\n- Tent', 'numbered', '1. Food\n   - Rye\n- Tent'],
+  ['1. ‸Food\n   1. Rye\n2. Tent‸', 'checklist', '- [ ] Food\n  - [ ] Rye\n- [ ] Tent'],
+  ['- [ ] ‸Food\n  - [x] Rye\n    more\n- [ ] Tent‸', 'numbered', '1. Food\n   1. Rye\n      more\n1. Tent'],
+] as const)('another kind of list keeps the levels of %j', (marked, style, text) => {
+  const page = open(marked);
+  editor.view.dispatch(setLineStyle(editor.view.state, style));
+  expect(page.text()).toBe(text);
+});
+
+test.each([
+  ['- Food\n- ‸', 'Tent\nMap', '- Food\n- Tent\n- Map'],
+  ['1. A\n   - [x] ‸\n2. B', 'Tent\r\n\r\nMap\r\n', '1. A\n   - [x] Tent\n   - [ ] Map\n2. B'],
+  ['1. Food ‸', 'and tea\nTent\n17. April', '1. Food and tea\n2. Tent\n3. 17\\. April'],
+  ['> - ‸old‸', 'Tent\nMap', '> - Tent\n> - Map'],
+  ['Food ‸', 'Tent\nMap', 'Food Tent\nMap'],
+])('plain lines that are pasted into an item become items: %j', async (marked, pasted, text) => {
+  const page = open(marked);
+  const clipboard = new DataTransfer();
+  clipboard.setData('text/plain', pasted);
+  await useClipboard('paste', clipboard);
+  expect(page.text()).toBe(text);
+});
+
+test('each level of a list is drawn further in, and Tab stops at the deepest', async () => {
+  const text = await afterKeys('- a‸', '\n{Tab}a'.repeat(listDepthMax));
+  const indents = [...editor.view.contentDOM.querySelectorAll('.md-li')].map(
+    line => line.querySelector('.md-dot')!.getBoundingClientRect().left,
+  );
+  expect(new Set(text.split('\n')).size).toBe(listDepthMax);
+  expect(new Set(indents).size).toBe(listDepthMax);
+  expect(indents).toEqual(indents.toSorted((a, b) => a - b));
+});
+
+test.each([
+  ['- {Mod-z}', '\\- '],
+  ['1. {Mod-z}Mai', '1\\. Mai'],
+  ['* a{Mod-z}{Mod-z}b', '\\* b'],
+  ['- {Mod-z}{Mod-Shift-z}a', '- a'],
+  ['- {Mod-z}{Mod-z}', ''],
+])('undoing an automatic list gives the typed text back: %j', async (keys, text) => {
+  expect(await afterKeys('‸', keys)).toBe(text);
+});
+
+test.each([
+  ['‸', '> a', '> a'],
+  ['‸a', '>> ', '>> a'],
+  ['>a‸', 'b', '>ab'],
+  ['## Room #1‸', '{Backspace}', '## Room \\#'],
+  ['## Room #‸ 1', '\n', '## Room \\#\n 1'],
+  ['## Room‸ ##', 's', '## Rooms ##'],
+])('a quote needs its space, and a heading keeps its last sign: %j %j', async (marked, keys, text) => {
+  expect(await afterKeys(marked, keys)).toBe(text);
+});
+
+test.each([
+  ['‸**b**', '**a** ', '**a b**'],
+  ['# ‸**b** c', '**a c**', '# **a cb** c'],
+  ['‸*b*', '*a* ', '*a b*'],
+  ['‸~~b~~', '~~a~~ ', '~~a b~~'],
+  ['‸**b**', '_a_ ', '_a_ **b**'],
+])('a shortcut works directly before styled words: %j %j', async (marked, keys, text) => {
+  expect(await afterKeys(marked, keys)).toBe(text);
 });

@@ -1,10 +1,10 @@
 /** Ordinary writing that Markdown would take for markup: `2*3*4`, `Spieler*innen`, `17. April`, `[Ana]: agreed`. */
-import { Text, type ChangeSpec, type Line } from '@codemirror/state';
+import { Text, type ChangeSet, type ChangeSpec, type Line } from '@codemirror/state';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
 import { isReferredTo, starsInWords } from '../../../workspace/text/stored-text.ts';
-import { definitionPattern } from './layout.ts';
+import { definitionPattern, fenceOf } from './layout.ts';
 import { readInline } from './read.ts';
-import { unitsOf } from './roles.ts';
+import { unitsOf, type Kind, type Styles } from './roles.ts';
 import { itemNumbersOf, marksOf, prefixOf } from '../../../workspace/text/line-marks.ts';
 import { listItemAt, numberAfter } from '../list-model.ts';
 
@@ -48,6 +48,16 @@ export function escapesFor(doc: Text, typed: Stretch, old: string): number[] {
       escapes.push(line.from + number.end - 1);
   }
 
+  // Only its space makes a quote of `>`: see `shortcutEscape`.
+  const quote = line.from + prefix.search(/>+$|$/);
+  if (prefix.endsWith('>') && quote >= typed.from) escapes.push(quote);
+  // Three tildes in a row are no delimiter, and begin code.
+  if (doc.sliceString(typed.to - 1, typed.to + 2) === '~~~' && fenceOf(old) === undefined)
+    escapes.push(typed.to - 1);
+  // With the dash of its bullet, two more would be a rule.
+  if (/^[\s>]*([-*])(?:\s+\1|\1){2,}\s*$/.test(line.text) && marksOf(old).sign !== '' && prefix !== line.text)
+    escapes.push(line.from + line.text.trimEnd().length - 1);
+
   const [, label] = definitionPattern.exec(line.text.slice(prefix.length)) ?? [];
   if (label !== undefined && !definitionPattern.test(old.slice(prefixOf(old).length))) {
     if (!isReferredTo(doc.toString(), label)) escapes.push(line.from + line.text.indexOf('[', prefix.length));
@@ -56,6 +66,69 @@ export function escapesFor(doc: Text, typed: Stretch, old: string): number[] {
   const isBelowWords = line.number > 1 && doc.line(line.number - 1).text.trim() !== '';
   if (isBelowWords && /^(?:--|=+)\s*$/.test(line.text)) escapes.push(line.from);
   return escapes;
+}
+
+/** The offset of the backslash that goes, if `text` behind `lead` completes a quote's shortcut. */
+export function shortcutEscape(lead: string, text: string): number | undefined {
+  const { length } = prefixOf(lead);
+  return text === ' ' && /^\\>+$/.test(lead.slice(length)) && marksOf(lead).heading + marksOf(lead).box === ''
+    ? length
+    : undefined;
+}
+
+const shortcutKinds: Readonly<Record<string, Kind>> = {
+  '*': 'Emphasis',
+  _: 'Emphasis',
+  '**': 'StrongEmphasis',
+  __: 'StrongEmphasis',
+  '~~': 'Strikethrough',
+};
+const escapedPair =
+  /(?<![\p{L}\p{N}\\*_~])((?:\\[*_~]){1,2})([^\s\\*_~](?:[^\\*_~]*[^\s\\*_~])?)((?:\\?[*_~]){1,2})$/u;
+
+/**
+ * A style's shortcut that ends at `to`, directly before styled words. Its opening signs would have paired with theirs,
+ * and so were escaped. Returns the deletion of its signs, and its words after that.
+ */
+export function escapedShortcut(
+  doc: Text,
+  to: number,
+): { changes: ChangeSpec; words: Stretch & { styles: Styles } } | undefined {
+  const line = doc.lineAt(to);
+  if (!/[*_~]/.test(doc.sliceString(to, to + 1))) return undefined;
+  const [all = '', open = '', words = '', close = ''] =
+    escapedPair.exec(line.text.slice(0, to - line.from)) ?? [];
+  const mark = open.replaceAll('\\', '');
+  const kind = shortcutKinds[mark];
+  if (kind === undefined || close.replaceAll('\\', '') !== mark) return undefined;
+  const from = to - all.length;
+  return {
+    changes: [
+      { from, to: from + open.length },
+      { from: to - close.length, to },
+    ],
+    words: { from, to: from + words.length, styles: { [kind]: mark } },
+  };
+}
+
+/** Markdown hides the `#` that end a heading. Undefined if there are none. */
+function closingHashes(line: string): number | undefined {
+  const { heading, words } = marksOf(line);
+  const at = heading === '' ? -1 : words.search(/(?<=^|\s)#+\s*$/);
+  return at < 0 ? undefined : line.length - words.length + at;
+}
+
+/** Escapes the `#` that these changes have left at the end of a heading. Those of an imported page stay hidden. */
+export function literalHashes(before: Text, changes: ChangeSet, doc: Text): ChangeSpec {
+  const escapes = new Set<number>();
+  changes.iterChangedRanges((fromA, toA, from, to) => {
+    if ([fromA, toA].some(at => closingHashes(before.lineAt(at).text) !== undefined)) return;
+    for (const line of [doc.lineAt(from), doc.lineAt(to)]) {
+      const at = closingHashes(line.text);
+      if (at !== undefined) escapes.add(line.from + at);
+    }
+  });
+  return [...escapes].map(from => ({ from, insert: '\\' }));
 }
 
 /** Backslashes, and what would vanish as an entity, a tag or the brackets of an address. `lead`: the line before `text`. */

@@ -49,6 +49,9 @@ else {
     { tags: 'rest' },
     () => expectSeeds(range(firstSeed, 3)),
   );
+  test('the same holds for a shortcut directly before bold words', { tags: 'rest' }, () =>
+    expectSeeds([3142]),
+  );
   test('the same holds for 40 more seeds', { tags: 'slow' }, () => expectSeeds(range(4, 40)));
 
   test.for(range(0, 20))('the same holds for hundred number %i of 2,000 seeds', { tags: 'slow' }, hundred =>

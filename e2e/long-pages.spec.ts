@@ -13,9 +13,8 @@ const reportOf = (words: number): string =>
 test('a page of 20,000 words has its formatting in every view, and one of 10,000 for guests @rest', async ({
   browser,
   startServer,
-  folder,
-}) => {
-  const server = await startServer(['--mailboxes', folder]);
+}, testInfo) => {
+  const server = await startServer(['--mailboxes', testInfo.outputPath('mailboxes')]);
   const { page, writer } = await member(browser, server.url, 'Ana');
   await writer.editor.click();
   await page.keyboard.insertText(`# Report\n\n${reportOf(10_000)}`);
@@ -35,7 +34,7 @@ test('a page of 20,000 words has its formatting in every view, and one of 10,000
   await expect(article.locator('strong')).toHaveCount(1001);
   await page.keyboard.press('Escape');
 
-  await page.keyboard.press('ControlOrMeta+Shift+F');
-  await page.keyboard.type('fee is due');
-  await expect(page.getByRole('dialog')).toContainText('The fee is due in May');
+  await page.keyboard.press('ControlOrMeta+Shift+f');
+  await page.getByRole('dialog').locator('input').fill('fee is due');
+  await expect(page.getByRole('dialog').filter({ visible: true })).toContainText('The fee is due in May');
 });

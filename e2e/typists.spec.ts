@@ -131,7 +131,6 @@ for (const mover of ['old', 'today'] as const)
             'Keys box',
           ])
             await expect(today.editor).toContainText(words);
-          console.log(JSON.stringify(await today.text()));
         },
       );
     },

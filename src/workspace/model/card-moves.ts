@@ -1,0 +1,135 @@
+/**
+ * Moves a card to another board. Boards are separate documents, so a move is a copy, a deletion, and a record in the
+ * catalogue that links the two (ADR 58).
+ */
+import { toHex, utf8 } from '../../base/bytes.ts';
+import { isId, type DocumentId } from '../../base/ids.ts';
+import { keyOf } from '../../base/values.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { Value } from '../../crdt/value.ts';
+import { nobleCrypto } from '../../sync/crypto.ts';
+import { addCard, addColumn, boardTree, cardReader, fillCard } from './board.ts';
+import { addComment, readComments } from './card-comments.ts';
+import { cardValueEntries } from './card-values.ts';
+import { isLive, nodeOf, trashNode } from './edits.ts';
+import { Note, noteLengthMax } from './notes.ts';
+import { Directory, type PersonRef } from './people.ts';
+import type { NoteSession, NoteText } from './session.ts';
+
+type Session = NoteSession<NoteText>;
+
+export interface CardRef {
+  readonly documentId: DocumentId;
+  readonly id: OpId;
+}
+export interface CardMove {
+  readonly from: CardRef;
+  /** How often `from` had been moved and restored before. Moves of different rounds are no rivals. */
+  readonly round: number;
+  readonly to: CardRef;
+  /** Of the content that was moved. */
+  readonly hash: string;
+}
+
+export const nameOf = ({ documentId, id }: CardRef): string => `${documentId}/${keyOf(id)}`;
+export const treeOf = (session: Session, { documentId }: Pick<CardRef, 'documentId'>) =>
+  session.valuesOf(documentId).document.tree(boardTree);
+const recordsOf = (catalogue: Document) => catalogue.root.gSet('card-moves');
+
+/** With the stored names, so that every device reads the same. */
+export function contentOf(session: Session, { documentId, id }: CardRef) {
+  const { document } = session.valuesOf(documentId);
+  const card = cardReader(document)(id);
+  const note = new Note(session, documentId, boardTree, id).read();
+  const comments = readComments(document, id, new Directory());
+  const { title, tags, people, due, isArchived } = card;
+  const said = [
+    title,
+    note,
+    tags.toSorted(),
+    people.map(({ name }) => name).sort(),
+    due,
+    isArchived,
+    comments.map(({ text }) => text),
+    // Later fields count only if set, so that the hashes of earlier moves still match.
+    ...cardValueEntries(card)
+      .filter(([key]) => key !== 'due' && key !== 'archived')
+      .map(([key, value]) => (value === true ? key : [key, value])),
+  ];
+  return {
+    ...card,
+    note,
+    comments,
+    hash: toHex(nobleCrypto.sha256(utf8(JSON.stringify(said))).subarray(0, 8)),
+  };
+}
+
+/** Into the column of the same name, or else the first. Undefined if the card is gone. */
+export function moveCardToBoard(
+  session: Session,
+  from: CardRef,
+  documentId: DocumentId,
+  by: PersonRef,
+): CardRef | undefined {
+  const [source, target] = [treeOf(session, from), treeOf(session, { documentId })];
+  const parent = source.spotOf(from.id)?.parent;
+  if (typeof parent !== 'object' || !isLive(source, from.id)) return undefined;
+  const content = contentOf(session, from);
+  const columnTitle = source.get(parent, 'title');
+  const values = session.valuesOf(documentId);
+  let id: OpId | undefined;
+  values.transact(document => {
+    const columns = target.children();
+    const column =
+      columns.find(one => target.get(one, 'title') === columnTitle) ??
+      columns[0] ??
+      addColumn(document, typeof columnTitle === 'string' ? columnTitle : '');
+    id = addCard(document, column, content.title);
+    if (id !== undefined) fillCard(document, id, content);
+  });
+  const copy = id;
+  if (copy === undefined) return undefined;
+  for (const comment of content.comments)
+    values.transact(document => void addComment(copy, comment)(document));
+  if (content.note.length > noteLengthMax) {
+    const note = new Note(session, documentId, boardTree, copy);
+    note.settle();
+    note.page.insertUntracked(note.page.text().length, content.note.slice(noteLengthMax));
+  }
+  const round = readMoves(session.catalogue.document).reduce(
+    (next, move) => (nameOf(move.from) === nameOf(from) ? Math.max(next, move.round + 1) : next),
+    0,
+  );
+  const record = [from.documentId, keyOf(from.id), round, documentId, keyOf(copy), content.hash];
+  session.catalogue.transact(catalogue => void recordsOf(catalogue).add(record));
+  supersede(session, from, documentId, by);
+  return { documentId, id: copy };
+}
+
+export function supersede(session: Session, card: CardRef, board: DocumentId, by: PersonRef): void {
+  session.valuesOf(card.documentId).transact(document => {
+    const tree = document.tree(boardTree);
+    tree.set(card.id, 'movedTo', board);
+    tree.set(card.id, 'wasMoved', true);
+    trashNode(tree, card.id, by);
+  });
+}
+
+export function readMoves(catalogue: Document): CardMove[] {
+  const refOf = (documentId: Value | undefined, key: Value | undefined): CardRef | undefined => {
+    const id = nodeOf(key);
+    return id && typeof documentId === 'string' && isId(documentId)
+      ? { documentId: documentId as DocumentId, id }
+      : undefined;
+  };
+  return recordsOf(catalogue)
+    .values()
+    .flatMap(value => {
+      const [a, b, round, c, d, hash] = Array.isArray(value) ? (value as readonly Value[]) : [];
+      const [from, to] = [refOf(a, b), refOf(c, d)];
+      return from && to && typeof round === 'number' && typeof hash === 'string'
+        ? [{ from, round, to, hash }]
+        : [];
+    });
+}

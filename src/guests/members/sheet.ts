@@ -10,6 +10,7 @@ import {
   type Bookable,
   type Decisions,
 } from '../../bookings/booking-sheet.ts';
+import { clashingWishes } from '../../bookings/clashes.ts';
 import { conflictsIn } from '../../bookings/conflicts.ts';
 import { rivalsAhead, undecided } from '../../bookings/forecast.ts';
 import { closingOf, questionOf } from '../../bookings/sign-up.ts';
@@ -191,11 +192,13 @@ export function showSheet(
         .map(({ deviceId, who }) => plainName(deviceId, who)),
     };
   });
+  const clashing = clashingWishes(sheet.bookables, decisions, name => wishes.get(name));
   /** GUEST7. */
   const stateOf = (name: string): RequestState => {
     const decided = decisions.wish(name)?.type;
     if (!wishes.has(name)) return 'refused';
     if (wishes.get(name)?.isWithdrawn === true || decided === 'cancelled') return 'cancelled';
+    if (clashing.has(name)) return 'conflict';
     if (conflicts.some(({ wish, owner }) => wish === name || owner === name)) return 'conflict';
     return decided === 'confirmed' || decided === 'taken' ? decided : 'received';
   };

@@ -141,6 +141,66 @@ test('the teacher finds who it was, removes her and restores everything in ten p
   expect([...teacher.errors, ...bo.writer.errors]).toEqual([]);
 });
 
+test('[WHO12] [WHO13] [WHO14] two pupils are undone after the teacher has reacted, and she takes that back @rest', async ({
+  browser,
+  server,
+}) => {
+  const teacher = await come(browser, server.url, 'Ms Lind');
+  await teacher.type('Trip\nPay 120\nBring maps');
+  const link = await teacher.shareLink();
+  const kim = await come(browser, link, 'Kim');
+  const noor = await come(browser, link, 'Noor');
+  const typeOverFare = async (writer: Writer, fare: string): Promise<void> => {
+    await writer.append('');
+    for (const key of ['ArrowUp', 'End', 'Shift+ArrowLeft', 'Shift+ArrowLeft', 'Shift+ArrowLeft'])
+      await writer.page.keyboard.press(key);
+    await writer.page.keyboard.insertText(fare);
+  };
+  await kim.shows('Trip\nPay 120\nBring maps');
+  await typeOverFare(kim, '999');
+  await kim.append(' and junk');
+  await noor.shows('Trip\nPay 999\nBring maps and junk');
+  await noor.append(' and mud');
+  await noor.page.keyboard.press('Shift+Home');
+  await noor.page.keyboard.press('Shift+F2');
+  await noor.page.getByRole('textbox', { name: 'Your comment' }).fill('Boring');
+  await noor.page.keyboard.press('Control+Enter');
+  await teacher.shows('Trip\nPay 999\nBring maps and junk and mud');
+  await typeOverFare(teacher, '135');
+  await teacher.beside('Comments');
+  await expect(teacher.page.getByText('Boring')).toBeVisible();
+
+  const dialog = teacher.page.getByRole('dialog');
+  await teacher.beside('People');
+  await choose(teacher, 'Kim: more', 'Show their changes…');
+  await button(teacher, 'Undo their changes since…').click();
+  await expect(dialog).toContainText('Before: “120”');
+  await expect(dialog.getByRole('link', { name: 'Trip' })).toBeVisible();
+  await dialog.getByText('Undo other people too').click();
+  await dialog.getByRole('checkbox', { name: 'Noor' }).check();
+  await expect(dialog).toContainText('This comment is deleted for good: “Boring”');
+  await look(teacher.page, 'undo-two');
+  await dialog.getByRole('checkbox', { name: 'Keep their comments' }).check();
+  await expect(dialog).toContainText('This comment stays: “Boring”');
+  await button(teacher, 'Undo these changes').click();
+  await kim.shows('Trip\nPay 135\nBring maps');
+
+  await teacher.page.reload();
+  await teacher.shows('Trip\nPay 135\nBring maps');
+  await teacher.beside('People');
+  await button(teacher, 'Take back an undo').click();
+  await item(teacher, 'Kim and Noor').click();
+  await expect(dialog).toContainText('This text comes back');
+  await look(teacher.page, 'take-back');
+  await button(teacher, 'Take the undo back').click();
+  await kim.shows('Trip\nPay 135\nBring maps and junk and mud');
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  await expect(button(teacher, 'Take back an undo')).toBeHidden();
+  await teacher.beside('Comments');
+  await expect(teacher.page.getByText('Boring')).toBeVisible();
+  expect([...teacher.errors, ...kim.errors]).toEqual([]);
+});
+
 test('[WHO10] [WHO11] a takeover under the teacher’s name shows who asks, and she reunites the class @slow', async ({
   browser,
   server,

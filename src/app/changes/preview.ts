@@ -1,5 +1,5 @@
 /** Puts the steps of an undo into sentences. */
-import type { UndoStep } from '../../workspace/changes/plan-undo.ts';
+import { isEdit, type UndoStep } from '../../workspace/changes/plan-undo.ts';
 import type { Subject } from '../../workspace/changes/space-layout.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
 import { words } from './words.ts';
@@ -16,14 +16,30 @@ function excerptOf(markdown: string): string {
   return letters.slice(0, excerptLetters).join('') + (letters.length > excerptLetters ? '…' : '');
 }
 
-function sentencesOf({ effect, title = '', text }: UndoStep): string[] {
+/** `forGood`: taking the undo back does not restore it. */
+export type Section = 'changes' | 'forGood' | 'stays';
+
+const isForGood = ({ effect }: UndoStep): boolean =>
+  effect === 'comment-deleted' || effect === 'guest-link-ends';
+
+export function stepsIn(section: Section, steps: readonly UndoStep[]): UndoStep[] {
+  if (section === 'forGood') return steps.filter(isForGood);
+  if (section === 'stays') return steps.filter(step => !isEdit(step) && !isForGood(step));
+  return steps.filter(isEdit).map(step => (isForGood(step) ? { ...step, effect: 'comments' } : step));
+}
+
+function sentencesOf({ effect, title = '', text, earlier = '' }: UndoStep): string[] {
   if (effect === 'renamed' && title === '') return [words.unnamed];
   const removed = excerptOf(text?.removed ?? '');
   const restored = excerptOf(text?.restored ?? '');
   const quotes = [removed && words.textRemoved(removed), restored && words.textRestored(restored)].filter(
     Boolean,
   );
-  return effect === 'text' && quotes.length > 0 ? quotes : [words.effects[effect](recordedTitle(title))];
+  if (effect === 'text' && quotes.length > 0) return quotes;
+  const isComment = effect === 'comment-deleted' || effect === 'comment-kept';
+  const sentence = words.effects[effect](isComment ? excerptOf(title) : recordedTitle(title));
+  // In full, since people copy from it what they want back.
+  return [earlier.trim() === '' ? sentence : `${sentence}\n${words.before(earlier.trim())}`];
 }
 
 export function previewOf(steps: readonly UndoStep[]): Map<Subject, Set<string>> {
@@ -32,4 +48,12 @@ export function previewOf(steps: readonly UndoStep[]): Map<Subject, Set<string>>
     for (const sentence of sentencesOf(step))
       preview.set(step.subject, (preview.get(step.subject) ?? new Set<string>()).add(sentence));
   return preview;
+}
+
+/** Whether `steps` lose something for good that the preview of `shown` did not name. */
+export function losesMore(steps: readonly UndoStep[], shown: readonly UndoStep[]): boolean {
+  const lossesIn = (some: readonly UndoStep[]): string[] =>
+    some.flatMap(step => (isForGood(step) ? JSON.stringify([step.subject, step.effect, step.title]) : []));
+  const named = new Set(lossesIn(shown));
+  return lossesIn(steps).some(loss => !named.has(loss));
 }

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { Replica } from '../../replica/replica.ts';
 import { LogReader } from '../../space/reading/log-reader.ts';
 import { exportedMarkdown } from '../../space/pages/shown-markdown.ts';
+import { Origins } from '../../workspace/changes/origins.ts';
 import { LogReplay } from '../../workspace/changes/replay-log.ts';
 import type { SpaceLayout } from '../../workspace/changes/space-layout.ts';
 import { EditorState } from '@codemirror/state';
@@ -53,15 +54,18 @@ async function undone(
   meet();
   const undo = async (): Promise<string> => {
     const layout = { subjectOf: one => (one === id ? id : undefined) } as SpaceLayout;
-    const replay = new LogReplay(new LogReader(ana.replica as Replica), layout, {
-      devices: [bo.deviceId],
-      sinceMs: 0,
-    });
+    const request = { type: 'undo', devices: [bo.deviceId], sinceMs: 0, keepsComments: false } as const;
+    const replay = new LogReplay(
+      new LogReader(ana.replica as Replica),
+      layout,
+      new Origins(ana.replica as Replica, request, []),
+    );
     await replay.run();
-    const step = replay.texts.get(id)?.finish();
+    const step = replay.texts.get(id)?.finish().undoing;
     if (step !== undefined) {
-      undoText(ana, [bo.deviceId], id, step.edit);
+      const followUp = undoText(ana, [bo.deviceId], id, step.edit);
       ana.pageOf(id).transact(step.separate);
+      followUp();
     }
     meet();
     return exportedMarkdown(bo, id);

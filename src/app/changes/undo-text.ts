@@ -4,13 +4,16 @@ import { openConflicts, resolveConflict } from '../merge/conflicts.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { takeBack } from '../tables/undo.ts';
 
-/** Takes back what these devices did to a text. Where their value had won over someone else's, that one takes its place. */
+/**
+ * Takes back what these devices did to a text. Where their value had won over someone else's, the returned function
+ * puts that one in its place.
+ */
 export function undoText(
   session: SpaceSession,
   devices: readonly DeviceId[],
   textId: DocumentId,
   edit: TextEdit,
-): void {
+): () => void {
   const page = session.pageOf(textId);
   const text = page.crdt();
   const going = page.shownPlaces(edit.inserted);
@@ -27,10 +30,12 @@ export function undoText(
     return { value, start: text.relativePosition(from, -1), end: text.relativePosition(to, 1) };
   });
   takeBack(page, edit, true);
-  for (const { value, ...anchor } of contested) {
-    const { from = 0, to = 0 } = page.placeOf(anchor) ?? {};
-    // More than the rest of the value may have come back here.
-    if (/\s/.test(text.slice(from, to))) page.replace(from, from, `${value} `);
-    else page.replace(from, to, value);
-  }
+  return () => {
+    for (const { value, ...anchor } of contested) {
+      const { from = 0, to = 0 } = page.placeOf(anchor) ?? {};
+      // More than the rest of the value may have come back here.
+      if (/\s/.test(text.slice(from, to))) page.replace(from, from, `${value} `);
+      else page.replace(from, to, value);
+    }
+  };
 }

@@ -18,10 +18,32 @@ export const words = {
   cancel: t('changes.cancel', 'Cancel'),
   offer: t('changes.offer', 'Undo their changes since…'),
   since: t('changes.since', 'Undo everything since'),
-  about: t('changes.about', 'What other people did stays.'),
+  about: t(
+    'changes.about',
+    'This removes what they added, and puts back what they removed or changed. Where someone else has acted on the same spot since, it is left as it is, and listed here.',
+  ),
+  aboutTakeBack: t(
+    'changes.aboutTakeBack',
+    'This brings back what the undo changed. Where someone has acted on the same spot since, it is left as it is, and listed here.',
+  ),
+  takeBackTitle: (name: string): string =>
+    t('changes.takeBackTitle', 'Bring back changes by {name}', { name }),
+  offerTakeBack: t('changes.offerTakeBack', 'Take this undo back…'),
+  takeBack: t('changes.takeBack', 'Take the undo back'),
+  takenBack: t('changes.takenBack', 'The undo is taken back.'),
+  willChange: t('changes.willChange', 'What will change'),
+  forGood: t('changes.forGood', 'What goes for good'),
+  keepComments: t('changes.keepComments', 'Keep their comments'),
+  others: t('changes.others', 'Undo other people too'),
+  before: (text: string): string => t('changes.before', 'Before: “{text}”', { text }),
+  previewChanged: t('changes.previewChanged', 'Something has changed meanwhile. Check the list again.'),
   willDo: t('changes.willDo', 'What will be undone'),
   willStay: t('changes.willStay', 'What can’t be undone, or stays'),
   nothingToUndo: t('changes.nothingToUndo', 'Nothing is left to undo since then.'),
+  nothingYet: t(
+    'changes.nothingYet',
+    'Nothing changes now. If you later undo someone who acted after them, their changes do not come back.',
+  ),
   undo: t('changes.undo', 'Undo these changes'),
   done: t('changes.done', 'Their changes are undone.'),
   subjects: {
@@ -74,5 +96,42 @@ export const words = {
     tally: () => t('changes.effects.tally', 'What they counted stays in the tally.'),
     comment: () => t('changes.effects.comment', 'A comment that they deleted can’t be brought back.'),
     file: title => t('changes.effects.file', 'No device has the contents of “{title}” any more.', { title }),
+    'item-left': title =>
+      t(
+        'changes.effects.itemLeft',
+        '“{title}” is left as it is, because someone has changed or used it since.',
+        { title },
+      ),
+    'item-added-again': title =>
+      t('changes.effects.itemAddedAgain', '“{title}” stays deleted, because someone has added it again.', {
+        title,
+      }),
+    'item-elsewhere': title =>
+      t(
+        'changes.effects.itemElsewhere',
+        '“{title}” does not come back here, because someone has acted on it on another board.',
+        { title },
+      ),
+    'text-left': () =>
+      t('changes.effects.textLeft', 'A passage is left as it is, because someone has edited there since.'),
+    'name-left': () =>
+      t(
+        'changes.effects.nameLeft',
+        'The name is left as it is, because someone has changed it, voted or booked since.',
+      ),
+    'votes-left': () =>
+      t('changes.effects.votesLeft', 'A vote is left as it is, because the voter has chosen again.'),
+    'setting-left': () =>
+      t(
+        'changes.effects.settingLeft',
+        'A setting is left as it is, because someone has changed or used it since.',
+      ),
+    'comment-deleted': title =>
+      t('changes.effects.commentDeleted', 'This comment is deleted for good: “{title}”', { title }),
+    'comment-kept': title => t('changes.effects.commentKept', 'This comment stays: “{title}”', { title }),
+    'guest-link-ends': () => t('changes.effects.guestLinkEnds', 'Its guest link ends for good.'),
+    'new-guest-link': () =>
+      t('changes.effects.newGuestLink', 'The guest link that they made stays. You can end it in Share.'),
+    'added-file': () => t('changes.effects.addedFile', 'Files that they added stay.'),
   } satisfies Record<Effect, (title: string) => string>,
 } as const;

@@ -49,6 +49,32 @@ export const styles = css`
     color: inherit;
     font: inherit;
   }
+  .check,
+  summary {
+    box-sizing: border-box;
+    min-height: 44px;
+    margin: 0;
+    padding: 11px 0;
+    cursor: pointer;
+  }
+  .check {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+  }
+  .check input {
+    flex: none;
+    width: 20px;
+    height: 20px;
+    margin: 0;
+    accent-color: var(--thread);
+  }
+  dd {
+    white-space: pre-line;
+  }
+  a {
+    color: inherit;
+  }
   h3 {
     margin: 16px 0 0;
     padding-bottom: 4px;

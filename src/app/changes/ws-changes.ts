@@ -1,4 +1,4 @@
-/** The dialog that lists one person's changes, and lets an admin undo them after a preview. */
+/** The dialog that lists one person's changes, and lets an admin undo them, or take that back, after a preview. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, query, state } from 'lit/decorators.js';
 import type { DeviceId } from '../../base/ids.ts';
@@ -8,21 +8,26 @@ import { until } from '../../space/until.ts';
 import { showModal } from '../../ui/back.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
-import { whenOf } from '../../ui/format.ts';
+import { listOf, whenOf } from '../../ui/format.ts';
 import { applyUndo } from '../../workspace/changes/apply-undo.ts';
 import { listChanges, type ChangeList, type ListedChange } from '../../workspace/changes/list-changes.ts';
 import { isEdit, planUndo, type UndoStep } from '../../workspace/changes/plan-undo.ts';
 import type { Subject } from '../../workspace/changes/space-layout.ts';
+import type { UndoRecord, UndoRequest } from '../../workspace/changes/undo-records.ts';
 import { readCatalogue, type CatalogueEntry } from '../../workspace/model/catalogue.ts';
 import { shownTitleOf } from '../documents/deleted-documents.ts';
 import { mayManage, Naming } from '../session/naming.ts';
+import { documentHref } from '../session/route.ts';
+import { undosInForce } from '../session/undos.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { previewOf } from './preview.ts';
+import { losesMore, previewOf, stepsIn, type Section } from './preview.ts';
 import { undoText } from './undo-text.ts';
 import { words } from './words.ts';
 import { styles } from './ws-changes.styles.ts';
 
 type Stage = 'list' | 'preview' | 'done';
+/** One person's; at least one. */
+type Devices = readonly DeviceId[];
 
 const dayMs = 24 * 60 * 60 * 1000;
 /** *Show earlier* multiplies the listed time by this. */
@@ -34,8 +39,13 @@ class WsChanges extends LitElement {
 
   session!: SpaceSession;
   runtime!: SpaceRuntime;
-  /** Of one person; at least one. */
-  devices: readonly DeviceId[] = [];
+  /** The person whom the dialog was opened for comes first. */
+  @state() people: readonly Devices[] = [];
+  /** The undo to take back. Undefined while people are undone. */
+  @state() takingBack: UndoRecord | undefined;
+  @state() private keepsComments = false;
+  /** The plan changed between the preview and the press. */
+  @state() private isOutdated = false;
   @state() stage: Stage = 'list';
   @state() private work: 'idle' | 'reading' | 'failed' = 'reading';
   @state() private list: ChangeList = { changes: [], hasEarlier: false };
@@ -43,6 +53,9 @@ class WsChanges extends LitElement {
   @state() private steps: readonly UndoStep[] = [];
   @query('dialog') private dialog!: HTMLDialogElement;
   #spanMs = dayMs;
+  #isTimeChosen = false;
+  /** Of the undo that this dialog has made. */
+  #undoId: string | undefined;
   #entries = new Map<Subject, CatalogueEntry>();
   /** Tasks take turns. */
   #lastTask: Promise<void> = Promise.resolve();
@@ -50,11 +63,12 @@ class WsChanges extends LitElement {
   protected override firstUpdated(): void {
     showModal(this.dialog);
     this.dialog.focus();
-    this.#run(() => this.#readList());
+    this.#run(() => (this.takingBack ? this.#plan() : this.#readList()));
   }
 
   #run(task: () => Promise<void>): void {
     this.work = 'reading';
+    this.isOutdated = false;
     const finish = (work: 'idle' | 'failed'): void => {
       if (this.#lastTask === running) this.work = work;
     };
@@ -69,33 +83,63 @@ class WsChanges extends LitElement {
   }
 
   async #readList(): Promise<void> {
-    const { runtime, devices } = this;
+    const { runtime, people } = this;
     const { length } = this.list.changes;
     // A removal reopens the replica.
     await until(runtime.driver, () => !runtime.locks.state.isMoving);
     const reader = await LogReader.open(runtime.driver, runtime.replica);
     do {
-      this.list = await listChanges(reader, runtime.spaceId, devices, this.#spanMs, Date.now());
+      // Each person's list ends with their own last change.
+      const lists: ChangeList[] = [];
+      for (const devices of people)
+        lists.push(await listChanges(reader, runtime.spaceId, devices, this.#spanMs, Date.now()));
+      this.list = {
+        changes: lists.flatMap(({ changes }) => changes).sort((a, b) => b.fromMs - a.fromMs),
+        hasEarlier: lists.some(({ hasEarlier }) => hasEarlier),
+      };
       this.#spanMs *= spanGrowth;
     } while (this.list.hasEarlier && this.list.changes.length <= length);
     if (this.stage === 'preview' && this.sinceMs === undefined) await this.#plan();
   }
 
+  /** For other people. */
+  #readListAnew(): Promise<void> {
+    this.list = { changes: [], hasEarlier: false };
+    this.#spanMs /= spanGrowth;
+    if (!this.#isTimeChosen) this.sinceMs = undefined;
+    return this.#readList().then(() => (this.#isTimeChosen ? this.#plan() : undefined));
+  }
+
+  get #request(): UndoRequest | undefined {
+    const { takingBack, sinceMs, keepsComments } = this;
+    if (takingBack) return { type: 'take-back', undoId: takingBack.id };
+    return sinceMs === undefined
+      ? undefined
+      : { type: 'undo', devices: this.people.flat(), sinceMs, keepsComments };
+  }
+
   async #plan(): Promise<void> {
     this.sinceMs ??= this.list.changes.at(-1)?.fromMs;
-    const { runtime, devices, sinceMs } = this;
-    if (sinceMs !== undefined) this.steps = await planUndo(runtime, { devices, sinceMs });
+    const request = this.#request;
+    if (request !== undefined) this.steps = (await planUndo(this.runtime, request)).steps;
   }
 
   /** Others may have written since the preview, so it plans again. */
   async #undo(): Promise<void> {
-    const { session, runtime, devices, sinceMs = Infinity } = this;
-    const steps = await planUndo(runtime, { devices, sinceMs });
+    const { session, runtime } = this;
+    const request = this.#request;
+    if (request === undefined) return;
+    const plan = await planUndo(runtime, request);
     if (!this.dialog.open) return;
-    applyUndo(session, { devices, sinceMs }, steps, (textId, edit) =>
-      undoText(session, devices, textId, edit),
-    );
-    this.steps = steps.filter(step => !isEdit(step));
+    if (losesMore(plan.steps, this.steps)) {
+      this.steps = plan.steps;
+      this.isOutdated = true;
+      return;
+    }
+    const devices = request.type === 'undo' ? request.devices : [];
+    applyUndo(runtime, session, plan, (textId, edit) => undoText(session, devices, textId, edit));
+    this.#undoId = undosInForce(session)[0]?.id;
+    this.steps = stepsIn('stays', plan.steps);
     this.stage = 'done';
   }
 
@@ -114,11 +158,34 @@ class WsChanges extends LitElement {
     return words.actions[action](this.#titleOf(subject));
   }
 
+  /** An undo without edits still counts when the next person is undone, unless an earlier one covers the same. */
+  get #hasEffect(): boolean {
+    const { sinceMs = 0, list } = this;
+    const isCovered = (device: DeviceId): boolean =>
+      undosInForce(this.session).some(
+        ({ request, wallMs }) =>
+          request.type === 'undo' &&
+          request.devices.includes(device) &&
+          request.sinceMs <= sinceMs &&
+          list.changes.every(({ toMs }) => toMs <= wallMs),
+      );
+    return this.steps.some(isEdit) || !this.people.every(devices => devices.some(isCovered));
+  }
+
+  get #heading(): string {
+    const naming = new Naming(this.session);
+    const name = listOf(this.people.map(([device]) => naming.label(device as DeviceId, undefined, 'full')));
+    if (this.takingBack) return words.takeBackTitle(name);
+    return this.stage === 'list' ? words.listTitle(name) : words.undoTitle(name);
+  }
+
   get #status(): string {
     if (this.work !== 'idle') return words[this.work];
-    if (this.stage === 'done') return words.done;
+    if (this.stage === 'done') return this.takingBack ? words.takenBack : words.done;
+    if (this.isOutdated) return words.previewChanged;
+    if (this.takingBack) return '';
     if (this.list.changes.length === 0) return words.none;
-    return this.stage === 'preview' && !this.steps.some(isEdit) ? words.nothingToUndo : '';
+    return this.stage === 'preview' && !this.#hasEffect ? words.nothingToUndo : '';
   }
 
   #changes(): TemplateResult {
@@ -130,22 +197,72 @@ class WsChanges extends LitElement {
   #since(): TemplateResult {
     const choose = ({ currentTarget }: Event): void => {
       this.sinceMs = Number((currentTarget as HTMLSelectElement).value);
+      this.#isTimeChosen = true;
       this.#run(() => this.#plan());
     };
     return html`<p>${words.about}</p>
       <label for="since">${words.since}</label>
       <select id="since" @change=${choose}>
         ${this.list.changes.map(change => html`<option value=${change.fromMs} .selected=${change.fromMs === this.sinceMs}>${whenOf(change.fromMs, Date.now())} · ${this.#sentenceOf(change)}</option>`)}
-      </select>`;
+      </select>
+      ${this.#otherPeople()} ${this.#commentsChoice()}`;
   }
 
-  #preview(heading: string, steps: readonly UndoStep[]): TemplateResult | typeof nothing {
+  #checkbox(label: string, isChecked: boolean, toggle: () => void): TemplateResult {
+    return html`<label class="check"
+      ><input type="checkbox" .checked=${isChecked} @change=${toggle} />${label}</label
+    >`;
+  }
+
+  #otherPeople(): TemplateResult | typeof nothing {
+    const { session, people } = this;
+    const naming = new Naming(session);
+    const others = writersIn(session).filter(devices => !devices.some(id => people[0]?.includes(id)));
+    const checkboxOf = (devices: Devices): TemplateResult => {
+      const rest = people.filter(one => one[0] !== devices[0]);
+      const isChosen = rest.length < people.length;
+      return this.#checkbox(naming.label(devices[0] as DeviceId, undefined, 'full'), isChosen, () => {
+        this.people = isChosen ? rest : [...people, devices];
+        this.#run(() => this.#readListAnew());
+      });
+    };
+    if (others.length === 0) return nothing;
+    return html`<details>
+      <summary>${words.others}</summary>
+      ${others.map(checkboxOf)}
+    </details>`;
+  }
+
+  #commentsChoice(): TemplateResult | typeof nothing {
+    if (!this.keepsComments && !this.steps.some(({ effect }) => effect === 'comment-deleted')) return nothing;
+    return this.#checkbox(words.keepComments, this.keepsComments, () => {
+      this.keepsComments = !this.keepsComments;
+      this.#run(() => this.#plan());
+    });
+  }
+
+  #nothingYet(): TemplateResult | typeof nothing {
+    const isPlanned = this.stage === 'preview' && this.work === 'idle' && this.list.changes.length > 0;
+    if (!isPlanned || this.takingBack || this.steps.some(isEdit) || !this.#hasEffect) return nothing;
+    return html`<h3>${words.willDo}</h3>
+      <p class="note">${words.nothingYet}</p>`;
+  }
+
+  #link(subject: Subject): TemplateResult | string {
+    const title = this.#titleOf(subject);
+    if (subject === 'catalogue' || subject === 'files') return title;
+    const href = documentHref(this.session.spaceId, subject);
+    return html`<a href=${href} @click=${() => this.dialog.close()}>${title}</a>`;
+  }
+
+  #preview(heading: string, section: Section): TemplateResult | typeof nothing {
+    const steps = stepsIn(section, this.steps);
     if (steps.length === 0) return nothing;
     return html`<h3>${heading}</h3>
       <dl>
         ${[...previewOf(steps)].map(
           ([subject, sentences]) =>
-            html`<dt>${this.#titleOf(subject)}</dt>
+            html`<dt>${section === 'stays' ? this.#link(subject) : this.#titleOf(subject)}</dt>
               ${[...sentences].map(sentence => html`<dd>${sentence}</dd>`)}`,
         )}
       </dl>`;
@@ -168,9 +285,19 @@ class WsChanges extends LitElement {
   }
 
   #mainButton(): TemplateResult | typeof nothing {
-    if (!mayManage(this.session) || this.list.changes.length === 0) return nothing;
-    if (this.stage !== 'list')
-      return this.steps.some(isEdit) ? this.#button(words.undo, 'primary', () => this.#undo()) : nothing;
+    if (!mayManage(this.session)) return nothing;
+    if (this.takingBack)
+      return this.stage === 'done' ? nothing : this.#button(words.takeBack, 'primary', () => this.#undo());
+    if (this.list.changes.length === 0) return nothing;
+    if (this.stage === 'done')
+      return this.#button(words.offerTakeBack, '', () => {
+        this.takingBack = undosInForce(this.session).find(({ id }) => id === this.#undoId);
+        this.stage = 'preview';
+        this.steps = [];
+        return this.#plan();
+      });
+    if (this.stage === 'preview')
+      return this.#hasEffect ? this.#button(words.undo, 'primary', () => this.#undo()) : nothing;
     return this.#button(words.offer, 'primary', () => {
       this.stage = 'preview';
       return this.#plan();
@@ -178,21 +305,18 @@ class WsChanges extends LitElement {
   }
 
   override render(): TemplateResult {
-    const { session, runtime, stage, steps, list } = this;
-    const name = new Naming(session).label(this.devices[0] as DeviceId, undefined, 'full');
-    const reachesErasure = !list.hasEarlier && (runtime.replica.gate?.generation ?? 0) > 0;
+    const { runtime, stage, list, takingBack } = this;
+    const reachesErasure = !takingBack && !list.hasEarlier && (runtime.replica.gate?.generation ?? 0) > 0;
     return html`<dialog aria-labelledby="title" tabindex="-1" @close=${() => this.remove()}>
-      <h2 id="title">${stage === 'list' ? words.listTitle(name) : words.undoTitle(name)}</h2>
+      <h2 id="title">${this.#heading}</h2>
       ${stage === 'list' ? this.#changes() : nothing}
-      ${stage === 'preview' && list.changes.length > 0 ? this.#since() : nothing}
-      ${stage !== 'done' && list.hasEarlier ? this.#button(words.earlier, 'quiet', () => this.#readList()) : nothing}
+      ${stage === 'preview' && takingBack ? html`<p>${words.aboutTakeBack}</p>` : nothing}
+      ${stage === 'preview' && !takingBack && list.changes.length > 0 ? this.#since() : nothing}
+      ${stage !== 'done' && !takingBack && list.hasEarlier ? this.#button(words.earlier, 'quiet', () => this.#readList()) : nothing}
       ${reachesErasure ? html`<p class="note">${words.erased}</p>` : nothing}
       <p role="status">${this.#status}</p>
-      ${this.#preview(words.willDo, steps.filter(isEdit))}
-      ${this.#preview(
-        words.willStay,
-        steps.filter(step => !isEdit(step)),
-      )}
+      ${this.#nothingYet()} ${this.#preview(takingBack ? words.willChange : words.willDo, 'changes')}
+      ${this.#preview(words.forGood, 'forGood')} ${this.#preview(words.willStay, 'stays')}
       <div class="choices">
         <button type="button" class="button" @click=${() => this.dialog.close()}>
           ${stage === 'preview' ? words.cancel : words.close}
@@ -204,19 +328,46 @@ class WsChanges extends LitElement {
 }
 
 /** The dialog is a child of the body, so it outlives the person's row in People. */
-function open(session: SpaceSession, devices: readonly DeviceId[], stage: Stage): void {
+function open(
+  session: SpaceSession,
+  people: readonly Devices[],
+  stage: Stage,
+  takingBack?: UndoRecord,
+): void {
   const { runtime } = session;
   if (runtime !== undefined)
-    document.body.append(Object.assign(new WsChanges(), { session, runtime, devices, stage }));
+    document.body.append(Object.assign(new WsChanges(), { session, runtime, people, stage, takingBack }));
 }
 
 /** A lost device stays its person's, but is looked at alone. */
-export function showChanges(session: SpaceSession, deviceId: DeviceId): void {
+function devicesWith(session: SpaceSession, deviceId: DeviceId): Devices {
   const isRemoved = session.lockState()?.removed.includes(deviceId) === true;
-  open(session, isRemoved ? [deviceId] : session.devicesOfPerson(deviceId), 'list');
+  return isRemoved ? [deviceId] : session.devicesOfPerson(deviceId);
 }
-export const offerUndo = (session: SpaceSession, devices: readonly DeviceId[]): void =>
-  open(session, devices, 'preview');
+
+function peopleOf(session: SpaceSession, devices: Iterable<DeviceId>): Devices[] {
+  const people: Devices[] = [];
+  for (const device of devices)
+    if (!people.some(one => one.includes(device))) people.push(devicesWith(session, device));
+  return people;
+}
+
+/** Everyone else who has a log here, former members too. */
+function writersIn(session: SpaceSession): Devices[] {
+  const replica = session.runtime?.replica;
+  const devices = [...(replica?.clock.keys() ?? [])].flatMap(name => replica?.deviceOf(name) ?? []);
+  return peopleOf(session, devices).filter(one => !one.includes(session.deviceId));
+}
+
+export const showChanges = (session: SpaceSession, deviceId: DeviceId): void =>
+  open(session, [devicesWith(session, deviceId)], 'list');
+export const offerUndo = (session: SpaceSession, devices: Devices): void =>
+  open(session, [devices], 'preview');
+
+export function offerTakeBack(session: SpaceSession, record: UndoRecord): void {
+  if (record.request.type === 'undo')
+    open(session, peopleOf(session, record.request.devices), 'preview', record);
+}
 
 declare global {
   interface HTMLElementTagNameMap {

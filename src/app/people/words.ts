@@ -28,6 +28,7 @@ export const words = {
   followOne: (name: string): string => t('people.followOne', 'Follow {name}', { name }),
   makeAdmin: t('people.makeAdmin', 'Make an admin…'),
   changes: t('people.changes', 'Show their changes…'),
+  takeBack: t('people.takeBack', 'Take back an undo'),
   removed: t('people.removed', 'Changes by former members'),
   isMe: t('people.isMe', 'This is my other device…'),
   isLost: t('people.isLost', 'This device is lost…'),

@@ -7,6 +7,8 @@ import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import { isDoubted, isGone, type DeviceView } from '../session/devices.ts';
 import { mayManage, Naming } from '../session/naming.ts';
 import type { SessionView } from '../session/session-controller.ts';
+import { undosInForce } from '../session/undos.ts';
+import { listOf, whenOf } from '../../ui/format.ts';
 import { hueClass } from '../../base/hue-class.ts';
 import { hueNames } from '../../ui/hue-words.ts';
 import { base, hues } from '../../ui/base.styles.ts';
@@ -37,6 +39,17 @@ export class WsPeople extends LitElement {
   /** Whose caret one's own view goes after. */
   @property({ attribute: false }) following: ReplicaId | undefined;
   @state() private choosing = false;
+  #unsubscribe: (() => void) | undefined;
+
+  /** Undos are recorded in the catalogue. */
+  protected override updated(): void {
+    if (this.isConnected) this.#unsubscribe ??= this.session?.catalogue.subscribe(() => this.requestUpdate());
+  }
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#unsubscribe?.();
+    this.#unsubscribe = undefined;
+  }
 
   #self({ profile, status, devices, nameNotes }: SessionView, initials: string): TemplateResult {
     const { forked, clockNote } = status;
@@ -170,7 +183,7 @@ export class WsPeople extends LitElement {
           device => this.#device(device, initials),
         )}
       </ul>
-      ${others.length > 0 ? nothing : this.#alone()} ${this.#removed(view)}
+      ${others.length > 0 ? nothing : this.#alone()} ${this.#removed(view)} ${this.#undos()}
       <ws-lock-progress .session=${this.session} .view=${view}></ws-lock-progress>
     </section>`;
   }
@@ -189,6 +202,24 @@ export class WsPeople extends LitElement {
     const items = lock.removed.map(id => ({ label: naming.label(id), run: () => this.#showChanges(id) }));
     return html`<div class="removed">
       ${words.removed}<ws-menu label=${words.removed} .items=${items}>${icons.more}</ws-menu>
+    </div>`;
+  }
+
+  #undos(): TemplateResult | typeof nothing {
+    const { session } = this;
+    const undos = session === undefined ? [] : undosInForce(session);
+    if (session === undefined || undos.length === 0 || !mayManage(session)) return nothing;
+    const naming = new Naming(session);
+    const items = undos.map(record => {
+      const devices = record.request.type === 'undo' ? record.request.devices : [];
+      const names = listOf([...new Set(devices.map(id => naming.label(id)))]);
+      return {
+        label: `${names} · ${whenOf(record.wallMs, Date.now())}`,
+        run: () => void whenLoaded('changes').then(({ offerTakeBack }) => offerTakeBack(session, record)),
+      };
+    });
+    return html`<div class="removed">
+      ${words.takeBack}<ws-menu label=${words.takeBack} .items=${items}>${icons.more}</ws-menu>
     </div>`;
   }
 

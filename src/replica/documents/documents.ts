@@ -446,6 +446,11 @@ export class Documents {
     return section.kind === documentSection ? this.#applyDocument(section, author, reading) : undefined;
   }
 
+  /** The counter of our next operation on any text. */
+  get nextTextCounter(): number {
+    return this.#counter.next;
+  }
+
   /** A log has our own operations up to `counter`. */
   goOnAt(counter: number): void {
     this.#counter.next = Math.max(this.#counter.next, counter);

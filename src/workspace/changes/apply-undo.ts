@@ -1,38 +1,70 @@
 import type { DocumentId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
 import type { TextSession } from '../../space/documents.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { boardTree } from '../model/board.ts';
 import { Note } from '../model/notes.ts';
 import { closeEntry, readReview, targetKey } from '../model/review.ts';
 import type { NoteSession, NoteText } from '../model/session.ts';
-import { isEdit, type UndoStep } from './plan-undo.ts';
-import type { Selection } from './replay-log.ts';
+import { isEdit, type UndoPlan } from './plan-undo.ts';
+import { addUndoRecord, type CounterRange } from './undo-records.ts';
 
-/** Carries out steps that have just been planned. `takeBack`: reverts an edit of a page or a note. */
+/**
+ * Reverts an edit of a page or a note. It may return edits that put other people's words back. Those are made after
+ * the record, so that taking the undo back leaves them.
+ */
+export type RevertText = (textId: DocumentId, edit: TextEdit) => (() => void) | undefined;
+
+const nextCounterOf = ({ context }: Document): number => context.counter.next;
+
+/** Carries out a plan that has just been made, and records that. */
 export function applyUndo(
+  { replica, platform }: SpaceRuntime,
   session: NoteSession<NoteText & Pick<TextSession, 'transact'>>,
-  { devices }: Selection,
-  steps: readonly UndoStep[],
-  takeBack: (textId: DocumentId, edit: TextEdit) => void,
+  { request, logEnds, steps }: UndoPlan,
+  revertText: RevertText,
 ): void {
-  const undone = new Set<string>();
-  for (const { documentId, subject, node, write, text } of steps.filter(isEdit)) {
-    undone.add(
-      targetKey({ documentId: subject as DocumentId, ...(node && { node: { tree: '', id: node } }) }),
-    );
-    // One transaction each, since its size has a limit.
-    if (write !== undefined) session.valuesOf(documentId).transact(write);
+  const nextTextCounter = (): number => replica.inspect(({ delivery }) => delivery.documents.nextTextCounter);
+  const wallMs = platform.clock.wallMs();
+  const firstTextCounter = nextTextCounter();
+  const documentCounters = new Map<DocumentId, CounterRange>();
+  const followUps: (() => void)[] = [];
+  const edits = steps.filter(isEdit);
+  for (const { documentId, write, text } of edits) {
+    if (write !== undefined) {
+      const values = session.valuesOf(documentId);
+      const from = documentCounters.get(documentId)?.[0] ?? nextCounterOf(values.document);
+      // One transaction each, since its size has a limit.
+      values.transact(write);
+      documentCounters.set(documentId, [from, nextCounterOf(values.document)]);
+    }
     if (text === undefined) continue;
-    takeBack(documentId, text.edit);
+    const followUp = revertText(documentId, text.edit);
+    if (followUp !== undefined) followUps.push(followUp);
     session.pageOf(documentId).transact(text.separate);
-    if (node !== undefined) new Note(session, subject as DocumentId, boardTree, node).mirror();
   }
+  const textCounters = [firstTextCounter, nextTextCounter()] as const;
+  session.catalogue.transact(catalogue =>
+    addUndoRecord(catalogue, replica, { request, wallMs, logEnds, textCounters, documentCounters }),
+  );
+  for (const followUp of followUps) followUp();
+  for (const { subject, node, text } of edits)
+    if (text !== undefined && node !== undefined)
+      new Note(session, subject as DocumentId, boardTree, node).mirror();
+  if (request.type === 'take-back') return;
+
   // "Kim deleted Monday, which you booked" no longer holds.
+  const undone = new Set(
+    edits.map(({ subject, node }) =>
+      targetKey({ documentId: subject as DocumentId, ...(node && { node: { tree: '', id: node } }) }),
+    ),
+  );
   for (const entry of readReview(session.catalogue.document))
     if (
       entry.type === 'notice' &&
       entry.to !== undefined &&
-      devices.some(device => device === entry.author) &&
+      request.devices.some(device => device === entry.author) &&
       undone.has(targetKey(entry.target))
     )
       session.catalogue.transact(catalogue => closeEntry(catalogue, entry));

@@ -19,7 +19,12 @@ import { Note } from '../model/notes.ts';
 import { addAnswer, ballotOf } from '../model/poll.ts';
 import { idOf, inClass, sessionOf, type Class } from './class.testing.ts';
 import { listChanges } from './list-changes.ts';
-import { isEdit } from './plan-undo.ts';
+import { isEdit, planUndo } from './plan-undo.ts';
+import { takeBackLatest, undo } from '../../sim/year/undoing/session.ts';
+import { addComment, readComments } from '../model/card-comments.ts';
+import { addUndoRecord } from './undo-records.ts';
+import { changesBetween } from '../../replica/documents/changes-between.ts';
+import { Directory } from '../model/people.ts';
 
 const page = idOf(10);
 const board = idOf(11);
@@ -184,4 +189,110 @@ story('[WHO3] nothing from before an erasure is attributed or comes back', ['res
   expect(await teacher.runtime.locks.eraseHistory('Ana')).toEqual({ ok: true });
   await scene.settle(30_000);
   expect([await kimsChanges(members), await undoKim(0), kim.page.text()]).toEqual([[], [], 'Before.']);
+});
+
+type Replacement = readonly [old: string, typed: string];
+
+/** The text, Kim's edit, the teacher's reaction, the text after the undo, and what is listed as left. */
+const reactions: readonly (readonly [string, Replacement, Replacement, string, string[]])[] = [
+  ['Pay 120 now', ['120', '999'], ['999', '135'], 'Pay 135 now', ['120']],
+  ['Pay 120 now', ['120', '999'], ['999', ''], 'Pay 120 now', []],
+  ['Pay 120 now', ['120', '999'], ['9 now', '95 now'], 'Pay 9995 now', ['120']],
+  ['Pay 120 now', ['120', '999'], ['now', 'soon'], 'Pay 120 soon', []],
+  ['Pay 120 now', ['120', '1205'], ['1205', '1305'], 'Pay 1305 now', []],
+  ['At 14:00 sharp', ['14', '15'], ['00', '30'], 'At 15:30 sharp', ['4']],
+  ['A\nPay 120 now\nB', ['120', '999'], ['\nPay 999 now', ''], 'A\nB', ['120']],
+  ['A\nBring maps\nB', ['Bring maps', ''], ['\n\n', '\nMaps!\n'], 'A\nMaps!\nB', ['Bring maps']],
+  ['A.\nPay 120\nB', ['120', '999'], ['\nPay 999', ''], 'A.\nB', ['120']],
+  ['Hello', ['Hello', 'Hello junk '], ['junk ', 'junk you'], 'Hello you', []],
+];
+
+story('[WHO12] text is put back only where nobody has acted since', ['rest'], async members => {
+  const { teacher, kim, pause, undoKim } = members;
+  const edit = (device: typeof kim, [old, typed]: Replacement): void => {
+    const text = sessionOf(device).pageOf(page);
+    for (const { from, to, insert } of changesBetween(text.text(), text.text().replace(old, typed)))
+      text.replace(from, to, insert);
+  };
+  for (const [text, change, reaction, expected, left] of reactions) {
+    const shown = sessionOf(teacher).pageOf(page);
+    shown.replace(0, shown.text().length, '');
+    shown.replace(0, 0, text);
+    const sinceMs = await pause();
+    edit(kim, change);
+    await pause();
+    edit(teacher, reaction);
+    const steps = await undoKim(sinceMs);
+    expect([shown.text(), steps.flatMap(({ earlier }) => earlier ?? [])]).toEqual([expected, left]);
+  }
+});
+
+story(
+  '[WHO8] the preview names the comments and guest links that go, and comments can be kept',
+  ['rest'],
+  async members => {
+    const { teacher, kim, pause } = members;
+    const values = sessionOf(teacher).valuesOf(board);
+    const { document } = values;
+    values.transact(() => void addCard(document, addColumn(document, 'Open'), 'Nets'));
+    const card = [...document.tree(boardTree).walk()][1]!.id;
+    await pause();
+    const { self, valuesOf, catalogue } = sessionOf(kim);
+    valuesOf(board).transact(copy => void addComment(card, { by: self, wallMs: 0, text: 'Torn' })(copy));
+    catalogue.transact(list => {
+      addDocument(list, idOf(30), 'poll', 'Mine');
+      list
+        .map('guestLinks')
+        .map('id')
+        .set('link', [1, idOf(30)]);
+    });
+    await pause();
+    const request = { type: 'undo', devices: [self.deviceId], sinceMs: 0, keepsComments: false } as const;
+    const { steps } = await planUndo(teacher.runtime, request);
+    expect(steps.map(({ effect, title = '' }) => `${effect} ${title}`.trim())).toEqual([
+      'deleted',
+      'comment-deleted Torn',
+      'guest-link-ends',
+    ]);
+    await undo(teacher, { ...request, keepsComments: true });
+    await takeBackLatest(teacher);
+    expect(readComments(document, card, new Directory()).map(({ text }) => text)).toEqual(['Torn']);
+  },
+);
+
+story('[WHO14] an undo covers no later edit, and a member cannot record one', ['rest'], async members => {
+  const { teacher, kim, bo, pause, undoKim } = members;
+  kim.append('Junk. ');
+  await undoKim(0);
+  kim.append('Sorry. ');
+  await pause();
+  bo.append('Mine. ');
+  await pause();
+  const requestFor = ({ runtime }: typeof kim) =>
+    ({ type: 'undo', devices: [runtime.replica.deviceId], sinceMs: 0, keepsComments: false }) as const;
+  const { catalogue, replica } = sessionOf(bo);
+  catalogue.transact(document =>
+    addUndoRecord(document, replica, {
+      request: requestFor(kim),
+      wallMs: 0,
+      logEnds: new Map([[kim.runtime.replica.replicaId, 1000]]),
+      textCounters: [0, 0],
+      documentCounters: new Map(),
+    }),
+  );
+  await pause();
+  await undo(teacher, requestFor(bo));
+  expect(teacher.page.text()).toBe('Sorry. ');
+});
+
+story('[WHO13] taking an undo back keeps the word that someone has edited since', ['rest'], async members => {
+  const { teacher, kim, bo, pause, undoKim } = members;
+  teacher.append('Bring the maps along');
+  await pause();
+  kim.page.replace(0, kim.page.text().length, '');
+  await undoKim(0);
+  bo.page.replace(10, 11, 'c');
+  await pause();
+  await takeBackLatest(teacher);
+  expect(teacher.page.text()).toBe('caps');
 });

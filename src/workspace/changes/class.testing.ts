@@ -1,21 +1,13 @@
 /** A teacher and two pupils, on real runtimes in virtual time. */
-import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
+import type { DocumentId } from '../../base/ids.ts';
 import type { VirtualDevice } from '../../sim/year/device.ts';
 import { Scene } from '../../space/history/scene.testing.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { applyUndo } from './apply-undo.ts';
-import { planUndo, type UndoStep } from './plan-undo.ts';
+import { sessionOf, undo } from '../../sim/year/undoing/session.ts';
+import type { UndoStep } from './plan-undo.ts';
 
 export const idOf = (n: number): DocumentId => n.toString(16).padStart(4, '0').repeat(8) as DocumentId;
 
-export const sessionOf = ({ runtime: { documents, replica, spaceId } }: VirtualDevice) => ({
-  replica,
-  self: { deviceId: replica.deviceId, name: 'Someone', colour: 1, wallMs: 0 },
-  catalogue: documents.valuesOf(catalogueIdOf(nobleCrypto, spaceId)),
-  pageOf: (id: DocumentId) => documents.textOf(id),
-  valuesOf: (id: DocumentId) => documents.valuesOf(id),
-  subscribeDocuments: documents.subscribe.bind(documents),
-});
+export { sessionOf };
 
 export interface Class extends Readonly<Record<'teacher' | 'kim' | 'bo', VirtualDevice>> {
   readonly scene: Scene;
@@ -35,12 +27,10 @@ export function inClass(story: (members: Class) => Promise<void>): Promise<void>
     const pause = () => scene.settle(3000).then(() => teacher.runtime.platform.clock.wallMs());
     const undoKim = async (sinceMs: number): Promise<UndoStep[]> => {
       await pause();
-      const selection = { devices: [kim.runtime.replica.deviceId], sinceMs };
-      const steps = await planUndo(teacher.runtime, selection);
-      const session = sessionOf(teacher);
-      applyUndo(session, selection, steps, (id, edit) => session.pageOf(id).takeBack(edit, false));
+      const devices = [kim.runtime.replica.deviceId];
+      const steps = await undo(teacher, { type: 'undo', devices, sinceMs, keepsComments: false });
       await pause();
-      return steps;
+      return [...steps];
     };
     await pause();
     await story({ scene, teacher, kim, bo, pause, undoKim });

@@ -34,11 +34,13 @@ export function sectionsOf(batch: Batch, { gate }: Replica): LoggedSection[] {
 /** What no ordinary edit can undo. */
 export type Irreversible =
   | 'guest-link'
+  | 'new-guest-link'
   | 'guest-answer'
   | 'cancelled-booking'
   | 'booking'
   | 'tally'
   | 'comment'
+  | 'added-file'
   | 'file';
 
 const contentKeys = new Set([
@@ -66,6 +68,7 @@ export function meaningOf(
     case 'replies':
       return isGuestId(key) ? undefined : 'content';
     case 'guestLinks':
+      if (field === 'link') return 'new-guest-link';
       return field === 'ended' ? 'guest-link' : undefined;
     case 'guests':
       return field.endsWith('removed') ? 'guest-answer' : undefined;
@@ -84,6 +87,8 @@ export function meaningOf(
     // In the list of files.
     case 'deleted':
       return 'content';
+    case 'files':
+      return 'added-file';
     default:
       return contentKeys.has(top) ? 'content' : undefined;
   }

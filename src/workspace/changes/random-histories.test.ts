@@ -1,4 +1,7 @@
-/** Three people edit at random, at times apart. From some moment on, Kim alone edits one set of documents, and all edit another. */
+/**
+ * Three people edit at random, at times apart. From some moment on, Kim alone edits one set of documents, and all edit another.
+ * `reactions.test.ts` checks which spots are left.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
@@ -199,11 +202,20 @@ const expectSoundUndo = (seed: number, past: (typeof pasts)[number]): Promise<vo
     }
     expect(contentOf(teacher, sets.kims)).not.toEqual(before);
 
-    await undoKim(sinceMs);
+    const shownBefore = contentOf(teacher, sets.shared).page.split('');
+    const steps = await undoKim(sinceMs);
     expect(contentOf(bo, sets.kims)).toEqual(before);
     const shared = contentOf(bo, sets.shared);
-    expect(shared.page.replaceAll('\n', '').split('').sort()).toEqual(
+    // Each letter of the others is on the page once, or is listed. Kim's stay only at a spot that is listed.
+    const left = steps.flatMap(({ effect, earlier = '' }) => (effect === 'text-left' ? earlier : []));
+    const letters = (shared.page + left.join('')).replaceAll('\n', '').split('');
+    const isKimsAtLeftSpot = (letter: string): boolean =>
+      !edits.written.has(letter) && shownBefore.includes(letter) && left.length > 0;
+    expect(letters.filter(letter => !isKimsAtLeftSpot(letter)).sort()).toEqual(
       [...edits.written].filter(letter => !edits.deleted.has(letter)),
+    );
+    expect(shownBefore.filter(letter => edits.written.has(letter) && !shared.page.includes(letter))).toEqual(
+      [],
     );
     for (const [key, { documentId, tree: name, node, title }] of edits.titles) {
       const tree = bo.runtime.replica.document(documentId).tree(name);

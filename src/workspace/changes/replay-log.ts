@@ -1,6 +1,8 @@
 /** Feeds the log to the replays of all that a person has edited. It streams the whole log, since an overwritten value may be of any age. */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
-import { opKey } from '../../crdt/context.ts';
+import { readSlots, resourceOf } from '../../bookings/booking-sheet.ts';
+import { readWaiters } from '../../bookings/waiting-list.ts';
+import { opKey, type OpId } from '../../crdt/context.ts';
 import { listKind, registerKind, setKind, treeKind } from '../../crdt/document/kinds.ts';
 import { pathOf, type EditEntry } from '../../crdt/document/messages.ts';
 import type { ListOp } from '../../crdt/list/messages.ts';
@@ -15,17 +17,12 @@ import { textSection, type Batch } from '../../sync/batch.ts';
 import { carriedSection } from '../../sync/locks/carried.ts';
 import { copyStarts } from '../model/notes.ts';
 import { readBackwards } from './list-changes.ts';
+import { isUndone, type Origin, type Origins } from './origins.ts';
 import { meaningOf, sectionsOf, type Irreversible, type LoggedSection } from './personal-edits.ts';
 import type { SpaceLayout, Subject } from './space-layout.ts';
 import { TextReplay } from './text-replay.ts';
 import { TreeReplay } from './tree-replay.ts';
 import { ListReplay, RegisterReplay, SetReplay } from './value-replays.ts';
-
-/** The edits of one person's devices whose stamp is `sinceMs` or later. */
-export interface Selection {
-  readonly devices: readonly DeviceId[];
-  readonly sinceMs: number;
-}
 
 interface Located {
   readonly documentId: DocumentId;
@@ -43,46 +40,61 @@ const replayClasses = new Map<number, new () => ReplayedValue['replay']>([
   [treeKind.code, TreeReplay],
 ]);
 
+/** The registers of a poll or a sheet that say what a vote or a booking means. Its title is in the catalogue. */
+const termKeys = new Set(['title', 'by', 'several', 'question']);
+
 export class LogReplay {
   readonly texts = new Map<DocumentId, TextReplay>();
-  /** The values that the selection has edited. */
+  /** The values that have undone edits. */
   readonly values = new Set<ReplayedValue>();
+  /** Of the requested edits. */
   readonly irreversible: (Located & { readonly type: Irreversible })[] = [];
-  /** The subjects, and the notes, that other people worked on after the selection's first edit of that subject. */
-  readonly used = new Set<Subject>();
+  /** The subjects that have requested edits. */
+  readonly requested = new Set<Subject>();
+  /** By subject, and by note: when other people last worked on it. */
+  readonly usedAt = new Map<Subject, number>();
   readonly #reader: LogReader;
   readonly #layout: SpaceLayout;
-  readonly #selection: Selection;
+  readonly #origins: Origins;
   /** Says which transactions were refused, and what they name after a fork. */
   readonly #scratch: Documents;
-  readonly #edited = new Set<Subject>();
   readonly #all = new Map<string, ReplayedValue>();
   readonly #trees = new Map<DocumentId, TreeReplay>();
+  /** By poll or sheet: those of its `termKeys` that have undone edits. */
+  readonly #terms = new Map<Subject, Set<RegisterReplay>>();
+  /** By sheet, then by the name of a request that stands: the key of its slot. */
+  readonly #requests = new Map<DocumentId, Map<string, string>>();
   /** By `streamOf`, the counter after what has been replayed. Several carriers may hold the same operations. */
   readonly #ends = new Map<string, number>();
   /** Opening a card copies its stored note into a text, which versions up to 1.2 do not mark as automatic. */
   readonly #noteCopies = new Set<string>();
+  /** `Origin.time` of the last operation. */
+  #time = 0;
 
-  constructor(reader: LogReader, layout: SpaceLayout, selection: Selection) {
+  constructor(reader: LogReader, layout: SpaceLayout, origins: Origins) {
     this.#reader = reader;
     this.#layout = layout;
-    this.#selection = selection;
+    this.#origins = origins;
     this.#scratch = reader.replica.inspect(({ delivery }) => delivery.newDocuments());
   }
 
   /** Resolves once it has reached the end of the log. Rejects with `UnreadableLog`. */
   async run(): Promise<void> {
     const { replica } = this.#reader;
-    await readBackwards(this.#reader, this.#selection.devices, batch => {
-      if (!this.#isSelected(batch)) return false;
-      for (const [id, ops] of textOpsIn(batch, replica)) this.#textOf(id)?.watch(ops);
-      return true;
+    const origins = this.#origins;
+    await readBackwards(this.#reader, origins.devices, batch => {
+      for (const [id, ops] of textOpsIn(batch, replica))
+        for (const op of ops)
+          if (isUndone(origins.of(batch, op.id, undefined, 0))) this.#textOf(id)?.watch(op);
+      return origins.reaches(batch);
     });
     for (let from = 0; from < replica.delivered.length;) {
       const to = replica.delivered.length;
       for await (const some of this.#reader.stream(from, to))
-        for (const { batch } of some)
+        for (const { batch } of some) {
+          origins.noteBatch(batch);
           for (const section of sectionsOf(batch, replica)) this.#takeSection(batch, section);
+        }
       if (replica.history?.hasLost(from, to) === true)
         throw new UnreadableLog('a part of the history is damaged');
       from = to;
@@ -91,82 +103,142 @@ export class LogReplay {
 
   #textOf(id: DocumentId): TextReplay | undefined {
     const { replica } = this.#reader;
+    if (this.texts.has(id)) return this.texts.get(id);
     const subject = this.#layout.subjectOf(id);
-    if (!this.texts.has(id) && subject !== undefined && subject !== 'catalogue' && subject !== 'files') {
-      this.texts.set(id, new TextReplay(replica.text(id)));
-      for (const start of copyStarts(replica.document(subject))) this.#noteCopies.add(opKey(start));
-    }
+    if (subject === undefined || subject === 'catalogue' || subject === 'files') return undefined;
+    this.texts.set(id, new TextReplay(replica.text(id)));
+    for (const start of copyStarts(replica.document(subject))) this.#noteCopies.add(opKey(start));
     return this.texts.get(id);
   }
 
-  #isSelected({ replicaId, stamp }: Batch): boolean {
-    const { devices, sinceMs } = this.#selection;
-    return (
-      stamp.wallMs >= sinceMs && devices.some(device => device === this.#reader.replica.deviceOf(replicaId))
-    );
+  #originOf(batch: Batch, { kind, documentId, isPersonal }: LoggedSection, id: OpId): Origin {
+    const time = ++this.#time;
+    const isText = kind === textSection;
+    if (!isPersonal || (isText && this.#noteCopies.has(opKey(id))))
+      return { role: 'automatic', author: '', time };
+    return this.#origins.of(batch, id, isText ? undefined : documentId, time);
   }
 
   #takeSection(batch: Batch, section: LoggedSection): void {
-    const { documentId, kind, isPersonal, firstCounter } = section;
+    const { documentId, kind, firstCounter } = section;
     const subject = this.#layout.subjectOf(documentId);
     if (subject === undefined) return;
-    const isUndone = isPersonal && this.#isSelected(batch);
-    if (kind === textSection && isUndone) this.#edited.add(subject);
-    else if (kind === textSection && isPersonal && this.#edited.has(subject))
-      this.used.add(subject).add(documentId);
     const text = this.texts.get(documentId);
-    if (kind === textSection && text === undefined) return;
+    if (kind === textSection && text === undefined) {
+      if (section.isPersonal) this.#noteTextEdit(subject, documentId, 'kept', ++this.#time);
+      return;
+    }
     for (const change of changesOfSection(batch, section, firstCounter, this.#scratch, this.#reader.log)) {
       if (change.end <= (this.#ends.get(streamOf(change)) ?? 0) || !this.#isAccepted(change)) continue;
       this.#ends.set(streamOf(change), change.end);
       if (change.type === 'text')
-        for (const op of change.ops) text?.take(op, isUndone && !this.#noteCopies.has(opKey(op.id)));
-      if (change.type === 'document')
-        for (const entry of change.batch.entries)
-          if (entry.type === 'edit') this.#takeEntry(section, entry, isUndone);
+        for (const op of change.ops) {
+          const origin = this.#originOf(batch, section, op.id);
+          this.#noteTextEdit(subject, documentId, origin.role, origin.time);
+          text?.take(op, origin);
+        }
+      if (change.type !== 'document') continue;
+      const first = { replicaId: change.carried.author, counter: change.batch.firstCounter };
+      const origin = this.#originOf(batch, section, first);
+      for (const entry of change.batch.entries)
+        if (entry.type === 'edit') this.#takeEntry(section, entry, { ...origin, time: ++this.#time });
     }
+  }
+
+  #noteTextEdit(subject: Subject, textId: DocumentId, role: Origin['role'], time: number): void {
+    if (role === 'requested') this.requested.add(subject);
+    if (role === 'kept') this.usedAt.set(subject, time).set(textId, time);
   }
 
   #isAccepted(change: Change): boolean {
     return change.type !== 'document' || apply(this.#scratch, change);
   }
 
-  #takeEntry({ documentId, kind }: LoggedSection, { container, ops }: EditEntry, isSelected: boolean): void {
+  #takeEntry({ documentId, kind }: LoggedSection, { container, ops }: EditEntry, signed: Origin): void {
     const path = pathOf(container);
     const subject = this.#layout.subjectOf(documentId, path);
     if (subject === undefined) return;
     const located = { documentId, path, subject };
-    const meaning = meaningOf(path, this.#selection.devices);
-    const isUndone = isSelected && meaning !== undefined;
-    if (isUndone) this.#edited.add(subject);
-    else if (isUse(path, meaning, isSelected)) this.#markUsed(located, ops);
-    if (isUndone && meaning !== 'content') this.irreversible.push({ ...located, type: meaning });
+    const meaning = meaningOf(path, [signed.author as DeviceId]);
+    const origin: Origin = meaning === undefined ? { ...signed, role: 'automatic' } : signed;
+    if (origin.role === 'requested') {
+      this.requested.add(subject);
+      if (documentId === this.#layout.catalogueId) this.requested.add('catalogue');
+      if (meaning !== 'content' && meaning !== undefined)
+        this.irreversible.push({ ...located, type: meaning });
+    }
+    if (!isUndone(origin) && isUse(path, ops, meaning, isUndone(signed)))
+      this.#markUsed(located, ops, origin.time);
+    for (const node of this.#agreedBy(located, ops, origin, signed)) {
+      this.#trees.get(documentId)?.takeAgreement(node, origin.time);
+      for (const { history } of this.#terms.get(subject) ?? []) history.takeAgreement();
+    }
     const Replay = replayClasses.get(container.kind);
     if (meaning !== 'content' || Replay === undefined) return;
 
     const key = JSON.stringify([documentId, path, container.kind]);
     const value = this.#all.get(key) ?? { ...located, replay: new Replay() };
     this.#all.set(key, value);
-    if (isUndone) this.values.add(value);
     const { replay } = value;
+    if (isUndone(origin)) this.values.add(value);
+    if (isUndone(origin) && replay instanceof RegisterReplay && termKeys.has(path.at(-1) ?? ''))
+      this.#terms.set(subject, (this.#terms.get(subject) ?? new Set<RegisterReplay>()).add(replay));
     if (replay instanceof TreeReplay) this.#trees.set(documentId, replay);
     for (const op of ops)
-      if (replay instanceof RegisterReplay) replay.take(op as MVSetOp, isUndone, kind === carriedSection);
-      else if (replay instanceof SetReplay) replay.take(op as ORSetOp, isUndone);
-      else if (replay instanceof ListReplay) replay.take(op as ListOp, isUndone);
-      else replay.take(op as TreeOp, isUndone);
+      if (replay instanceof RegisterReplay) replay.take(op as MVSetOp, origin, kind === carriedSection);
+      else if (replay instanceof SetReplay) replay.take(op as ORSetOp, origin);
+      else if (replay instanceof ListReplay) replay.take(op as ListOp, origin);
+      else replay.take(op as TreeOp, origin);
   }
 
   /** Tags and comments name their node in the path, and votes and folders in the value. */
-  #markUsed({ documentId, path, subject }: Located, ops: EditEntry['ops']): void {
-    if (this.#edited.has(subject)) this.used.add(subject);
-    for (const name of [...path, ...ops.flatMap((op): unknown => ('value' in op ? op.value : []))])
-      if (typeof name === 'string') this.#trees.get(documentId)?.markUsed(name);
+  #markUsed({ documentId, path, subject }: Located, ops: EditEntry['ops'], time: number): void {
+    this.usedAt.set(subject, time);
+    for (const name of [...path, ...stringsIn(ops)]) this.#trees.get(documentId)?.markUsed(name, time);
+  }
+
+  /** The keys of the answers or slots that someone who is not undone votes for or asks for with this edit. */
+  #agreedBy({ documentId, path }: Located, ops: EditEntry['ops'], origin: Origin, signed: Origin): string[] {
+    const [top, name = '', field = ''] = path;
+    if (top === 'wishes' || top === 'waiting') {
+      // A guest's request is written by whichever device takes it in.
+      const isOwn = isUndone(signed) && name.startsWith(signed.author);
+      const slot = field === 'for' && !isOwn ? this.#requestsIn(documentId).get(name) : undefined;
+      return slot === undefined ? [] : [slot];
+    }
+    if (isUndone(origin)) return [];
+    if (top === 'ballots') return stringsIn(ops);
+    if (top === 'counts') return [name];
+    return top === 'replies' ? [field] : [];
+  }
+
+  #requestsIn(sheet: DocumentId): ReadonlyMap<string, string> {
+    const known = this.#requests.get(sheet);
+    if (known !== undefined) return known;
+    const document = this.#reader.replica.document(sheet);
+    const standing = [
+      ...readSlots(document, sheet).wishes.filter(({ isWithdrawn }) => !isWithdrawn),
+      ...readWaiters(document, sheet).filter(({ hasLeft }) => !hasLeft),
+    ];
+    const { length } = resourceOf(sheet, '');
+    const requests = new Map(standing.map(({ name, resource }) => [name, resource.slice(length)]));
+    this.#requests.set(sheet, requests);
+    return requests;
   }
 }
 
+const stringsIn = (ops: EditEntry['ops']): string[] =>
+  ops.flatMap(op => ('value' in op && typeof op.value === 'string' ? op.value : []));
+
 /** Whether an edit that stays is somebody's work. A guest's answer is, whichever device took it in. Deleting is not. */
-function isUse([top, , field]: readonly string[], meaning: string | undefined, isSelected: boolean): boolean {
+function isUse(
+  [top, , field]: readonly string[],
+  ops: EditEntry['ops'],
+  meaning: string | undefined,
+  isSelected: boolean,
+): boolean {
+  if (top === 'documents' && field === 'removed')
+    return (ops as readonly MVSetOp[]).some(({ value }) => Array.isArray(value) && value[2] === false);
   if (top === 'documents') return field === 'title' || field === 'folder';
   if (top === 'wishes' || top === 'waiting') return !isSelected && field === 'who';
   return meaning !== undefined || top === 'guests' || top === 'ballots' || top === 'replies';

@@ -1,31 +1,39 @@
 /**
  * Works out what a text would show without some edits. Comparing versions is not enough, since undo and repairs
  * bring characters back under new ids. So this follows each character that those edits touched through all its
- * restores, and asks what everyone else last did to it.
+ * restores, and asks what everyone else last did to it. `text-spots.ts` decides what of the difference is written.
  */
 import type { ReplicaId } from '../../base/ids.ts';
+import { lastWhere } from '../../base/search.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
 import { knownText, type KnownText } from '../../crdt/text/deleted-text.ts';
 import { idAt } from '../../crdt/text/id-range.ts';
-import type { MarkOp, TextOp } from '../../crdt/text/messages.ts';
+import type { DeleteOp, InsertOp, MarkOp, TextOp } from '../../crdt/text/messages.ts';
 import { comparePoints, pointOf } from '../../crdt/text/points.ts';
 import type { Text } from '../../crdt/text/text.ts';
-import type { TextEdit } from '../../crdt/undo/text-edit.ts';
+import type { MarkEdit, TextEdit } from '../../crdt/undo/text-edit.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { placeOfCharacter } from '../../space/tables/labels.ts';
-import { lineAt } from '../../space/tables/syntax.ts';
+import { isUndone, type Origin, type Role } from './origins.ts';
+import { judgeSpots, type Cell } from './text-spots.ts';
 
-/** One UTF-16 unit, under its latest id. */
-interface Character {
-  readonly id: OpId;
-  /** Empty until its first insertion has been replayed. */
-  text: string;
-  /** That insertion is among the undone edits. */
+/** One UTF-16 unit, under its latest id. Its `text` is empty until its first insertion has been replayed. */
+type Character = { -readonly [Key in Exclude<keyof Cell, 'state'>]: Cell[Key] } & {
+  /** Its first insertion is among the undone edits, and nobody has brought it back after an undo. */
   isUndone: boolean;
   /** The last edit of it that stays was an insertion. */
   isWanted: boolean;
+  /** Of the last undone edit of it. */
+  role?: Role;
+  isRequested: boolean;
+};
+
+/** Characters with consecutive counters, and their `Cell.writtenAt`. */
+interface Insertion {
+  readonly counter: number;
+  text: string;
+  readonly writtenAt: number;
 }
-type Placed = KnownText & { readonly at: number };
 
 export interface TextUndoing {
   /** For `takeBack`. */
@@ -36,6 +44,18 @@ export interface TextUndoing {
   /** To be called afterwards. It keeps what others wrote since on lines of its own. */
   readonly separate: (transaction: TextTransaction) => void;
 }
+
+export interface TextPlan {
+  /** Undefined if nothing changes. */
+  readonly undoing: TextUndoing | undefined;
+  /** The earlier text of each spot that is left as it is. */
+  readonly left: readonly string[];
+  /** Added text that stays, since it is part of someone's word. */
+  readonly adopted: readonly string[];
+}
+
+const nobody: ReadonlySet<string> = new Set();
+const untouched = { writtenAt: -1, cutAt: -1, addedBy: nobody, addedAt: -1, undoneBy: '', undoneAt: -1 };
 
 const textOf = (pieces: readonly KnownText[]): string => pieces.map(({ text }) => text).join('');
 
@@ -51,15 +71,46 @@ function piecesOf(characters: readonly KnownText[]): KnownText[] {
   return pieces;
 }
 
+const isByEarlierUndo = ({ role }: Origin): boolean => role === 'compensating' || role === 'taken-back';
+
+function takeInsertion(character: Character, text: string, origin: Origin): void {
+  const isFirst = character.text === '';
+  character.cutAt = -1;
+  if (isFirst) character.text = text;
+  if (isFirst && origin.role === 'kept') character.writtenAt = origin.time;
+  if (origin.role === 'kept' && character.role === 'compensating') character.isUndone = false;
+  // The only new text of an undo is a line break between two people's lines.
+  if (!isUndone(origin) || (isFirst && origin.role === 'compensating')) {
+    character.isWanted = true;
+    return;
+  }
+  character.isUndone ||= isFirst;
+  if (character.addedAt < 0 || origin.role === 'requested') character.addedAt = origin.time;
+  character.addedBy = new Set(character.addedBy).add(origin.author);
+}
+
+function takeDeletion(character: Character, origin: Origin): void {
+  if (origin.role === 'kept') character.cutAt = origin.time;
+  if (!isUndone(origin)) {
+    character.isWanted = false;
+    return;
+  }
+  if (character.addedBy.has(origin.author))
+    character.addedBy = new Set([...character.addedBy].filter(author => author !== origin.author));
+}
+
 export class TextReplay {
   readonly #text: Text;
   readonly #restores: number;
   readonly #touched = new Map<string, Character>();
-  /** Marks over the whole text, such as a table's moves. */
-  readonly #flags: MarkOp[] = [];
+  /** Marks over the whole text, such as a table's moves. By name, the last one that stays. */
+  readonly #keptFlags = new Map<string, MarkOp>();
+  readonly #undoneFlags: MarkOp[] = [];
   #hasBegun = false;
-  /** By author, the first counter that was delivered after the first undone edit. */
-  readonly #laterFrom = new Map<ReplicaId, number>();
+  /** By author, in the order of counters. */
+  readonly #insertions = new Map<ReplicaId, Insertion[]>();
+  /** The ends of what others have deleted since the first undone edit. */
+  readonly #cuts: { readonly id: OpId; readonly cutAt: number }[] = [];
 
   constructor(text: Text) {
     this.#text = text;
@@ -91,111 +142,138 @@ export class TextReplay {
     }
   }
 
-  /** First pass: the edits to undo, in any order. */
-  watch(ops: readonly TextOp[]): void {
-    for (const op of ops)
-      for (const [, id] of this.#idsOf(op))
-        this.#touched.set(opKey(id), { id, text: '', isUndone: false, isWanted: false });
+  /** First pass: an edit to undo, in any order. */
+  watch(op: TextOp): void {
+    const flags = { isUndone: false, isWanted: false, isRequested: false };
+    for (const [, id] of this.#idsOf(op))
+      this.#touched.set(opKey(id), { id, text: '', ...untouched, ...flags });
   }
 
   /** Second pass: all edits, in the order of delivery. */
-  take(op: TextOp, isUndone: boolean): void {
-    this.#hasBegun ||= isUndone;
-    if (this.#hasBegun && !this.#laterFrom.has(op.id.replicaId))
-      this.#laterFrom.set(op.id.replicaId, op.id.counter);
-    if (isUndone && op.type === 'mark' && op.start.id === null && op.value === true) this.#flags.push(op);
+  take(op: TextOp, origin: Origin): void {
+    this.#hasBegun ||= isUndone(origin);
+    const time = this.#hasBegun && origin.role === 'kept' ? origin.time : -1;
+    if (op.type === 'insert') this.#noteInsertion(op, time);
+    if (op.type === 'delete' && time >= 0) this.#noteCut(op, time);
+    if (op.type === 'mark' && op.start.id === null && op.end.id === null) {
+      if (isUndone(origin)) this.#undoneFlags.push(op);
+      else this.#keptFlags.set(op.name, op);
+    }
     for (const [offset, id] of this.#idsOf(op)) {
       const character = this.#touched.get(opKey(id));
       if (character === undefined) continue;
-      if (!isUndone) character.isWanted = op.type === 'insert';
-      if (op.type !== 'insert' || character.text !== '') continue;
-      character.text = op.text.charAt(offset);
-      character.isUndone = isUndone;
+      if (op.type === 'insert') takeInsertion(character, op.text.charAt(offset), origin);
+      else takeDeletion(character, origin);
+      if (!isUndone(origin)) continue;
+      character.role = origin.role;
+      // Reactions count from the person's edit, whatever undos have done to it since.
+      if (isByEarlierUndo(origin) && character.undoneAt >= 0) continue;
+      character.undoneBy = origin.author;
+      character.undoneAt = origin.time;
+      character.isRequested ||= origin.role === 'requested';
     }
   }
 
-  /** Whether others wrote all of `[from, to)` since the first undone edit. `restored`: keys that are older. */
-  #isLater(from: number, to: number, restored?: ReadonlySet<string>): boolean {
-    if (from < 0 || from >= to || to > this.#text.length) return false;
-    return knownText(this.#text.tree, from, to).every(
-      ({ id }) =>
-        id.counter >= (this.#laterFrom.get(id.replicaId) ?? Infinity) &&
-        !this.#touched.has(opKey(id)) &&
-        restored?.has(opKey(id)) !== true,
-    );
+  #noteInsertion({ id, text }: InsertOp, writtenAt: number): void {
+    const insertions = this.#insertions.get(id.replicaId) ?? [];
+    this.#insertions.set(id.replicaId, insertions);
+    const last = insertions.at(-1);
+    if (last?.writtenAt === writtenAt && last.counter + last.text.length === id.counter) last.text += text;
+    else insertions.push({ counter: id.counter, text, writtenAt });
+  }
+  #noteCut({ target, length }: DeleteOp, cutAt: number): void {
+    for (const offset of new Set([0, length - 1])) this.#cuts.push({ id: idAt(target, offset), cutAt });
+  }
+  #insertionOf({ replicaId, counter }: OpId): Pick<Cell, 'text' | 'writtenAt'> {
+    const insertions = this.#insertions.get(replicaId) ?? [];
+    const found =
+      insertions[lastWhere(insertions.length, at => (insertions[at] as Insertion).counter <= counter)];
+    return { text: found?.text.charAt(counter - found.counter) ?? '', writtenAt: found?.writtenAt ?? -1 };
   }
 
-  /** Someone has written the passage anew at its place, as restoring a version does. */
-  #isRetyped(at: number, passage: string): boolean {
-    const { length } = passage;
-    return [at - length, at].some(
-      from => this.#isLater(from, from + length) && this.#text.slice(from, from + length) === passage,
-    );
+  #cellOf(character: Character, isShown: boolean): Cell {
+    // Taking the undo back has left this spot as it was, and so does every later plan.
+    const isSettled = character.role === 'taken-back';
+    const isWanted = isSettled ? isShown : character.isWanted && !character.isUndone;
+    if (isWanted) return { ...character, addedBy: nobody, state: isShown ? 'stays' : 'missing' };
+    return { ...character, state: isShown ? 'goes' : 'gone' };
   }
 
-  /** Undefined if nothing of the edits is in effect. */
-  finish(): TextUndoing | undefined {
-    const { tree, extras } = this.#text;
-    const removed: Placed[] = [];
-    const missing: Placed[] = [];
-    for (const { id, text, isUndone, isWanted } of this.#touched.values()) {
-      const place = placeOfCharacter(this.#text, id);
-      if (place === undefined || text === '' || place.isShown === (isWanted && !isUndone)) continue;
-      (place.isShown ? removed : missing).push({ id, text, at: place.at });
+  /** By the index of the shown character behind them, in the order of the text. */
+  #tombstones(): Map<number, Cell[]> {
+    const { tree } = this.#text;
+    const touched = [...this.#touched.values()].filter(({ text }) => text !== '');
+    const cuts = this.#cuts.filter(({ id }) => !this.#touched.has(opKey(this.#current(id))));
+    const cells = [
+      ...touched.map(character => this.#cellOf(character, false)),
+      ...cuts.map(({ id, cutAt }): Cell => {
+        return { ...untouched, ...this.#insertionOf(id), id: this.#current(id), cutAt, state: 'gone' };
+      }),
+    ];
+    const byIndex = new Map<number, Cell[]>();
+    for (const cell of cells) {
+      const place = placeOfCharacter(this.#text, cell.id);
+      if (place === undefined || place.isShown) continue;
+      if (byIndex.get(place.at)?.push(cell) === undefined) byIndex.set(place.at, [cell]);
     }
-    const pointAt = ({ id }: Placed) => pointOf(tree, { id, assoc: 1 });
-    removed.sort((a, b) => a.at - b.at);
-    missing.sort((a, b) => comparePoints(tree, pointAt(a), pointAt(b)));
-    const byPlace = new Map<number, Placed[]>();
-    for (const one of missing) if (byPlace.get(one.at)?.push(one) === undefined) byPlace.set(one.at, [one]);
-    const passages = [...byPlace].flatMap(([at, passage]) =>
-      this.#isRetyped(at, textOf(passage)) ? [] : [passage],
-    );
-    const marked = this.#flags
-      .filter(({ id, start, end, name }) =>
-        extras?.marks.segments(start, end, name).some(({ op }) => op && opKey(op.id) === opKey(id)),
-      )
-      .map(op => ({ op, before: [{ start: op.start, end: op.end, op: undefined }] }));
-    if (removed.length + passages.length + marked.length === 0) return undefined;
-    const lineStarts = this.#lineStartsBehind(removed);
-    return {
+    const pointAt = ({ id }: Cell) => pointOf(tree, { id, assoc: 1 });
+    for (const some of byIndex.values()) some.sort((a, b) => comparePoints(tree, pointAt(a), pointAt(b)));
+    return byIndex;
+  }
+
+  #cells(): Cell[] {
+    const tombstones = this.#tombstones();
+    const cells: Cell[] = [];
+    let index = 0;
+    for (const piece of knownText(this.#text.tree, 0, this.#text.length))
+      for (let offset = 0; offset < piece.text.length; offset++) {
+        for (const cell of tombstones.get(index++) ?? []) cells.push(cell);
+        const id = idAt(piece.id, offset);
+        const character = this.#touched.get(opKey(id));
+        if (character !== undefined && character.text !== '') cells.push(this.#cellOf(character, true));
+        else {
+          const { writtenAt } = this.#insertionOf(id);
+          cells.push({ ...untouched, id, text: piece.text.charAt(offset), writtenAt, state: 'stays' });
+        }
+      }
+    return cells.concat(tombstones.get(index) ?? []);
+  }
+
+  /** The undone flags that are in effect, and differ from what stays. */
+  #flagEdits(): MarkEdit[] {
+    return this.#undoneFlags.flatMap(op => {
+      const { id, start, end, name, value } = op;
+      const kept = this.#keptFlags.get(name);
+      const segments = this.#text.extras?.marks.segments(start, end, name) ?? [];
+      const isInEffect = segments.some(segment => segment.op && opKey(segment.op.id) === opKey(id));
+      return isInEffect && value !== (kept?.value ?? null) ? { op, before: [{ start, end, op: kept }] } : [];
+    });
+  }
+
+  finish(): TextPlan {
+    const { removed, restored, left, adopted, lineStarts } = judgeSpots(this.#cells());
+    const marked = this.#flagEdits();
+    const requested = (spans: readonly Cell[][]): string[] =>
+      spans.filter(span => span.some(({ id }) => this.#touched.get(opKey(id))?.isRequested)).map(textOf);
+    const undoing: TextUndoing = {
       edit: {
         inserted: piecesOf(removed).map(({ id, text }) => ({ target: id, length: text.length })),
-        deleted: passages.flatMap(piecesOf),
+        deleted: restored.flatMap(piecesOf),
         marked,
       },
       removed: textOf(removed),
-      restored: passages.map(textOf).join(' '),
-      separate: transaction => this.#separate(transaction, lineStarts, passages),
+      restored: restored.map(textOf).join(' '),
+      separate: transaction => {
+        for (const { id } of lineStarts) {
+          const at = this.#text.indexOf({ id, assoc: 1 }) ?? 0;
+          if (at > 0) transaction.replace(at, at, '\n');
+        }
+      },
     };
-  }
-
-  /** The first characters that others wrote on lines whose break goes. */
-  #lineStartsBehind(removed: readonly Placed[]): OpId[] {
-    const starts: OpId[] = [];
-    let hasBreak = false;
-    for (const [n, { at, text }] of removed.entries()) {
-      hasBreak ||= text === '\n';
-      if (removed[n + 1]?.at === at + 1) continue;
-      const { id } = this.#text.relativePosition(at + 1, 1);
-      if (id !== null && hasBreak && this.#isLater(at + 1, at + 2)) starts.push(id);
-      hasBreak = false;
-    }
-    return starts;
-  }
-
-  #separate(transaction: TextTransaction, lineStarts: readonly OpId[], passages: readonly Placed[][]): void {
-    const whole = this.#text.toString();
-    const indexOf = (id: OpId): number => this.#text.indexOf({ id, assoc: 1 }) ?? 0;
-    const restored = new Set(passages.flat().map(({ id }) => opKey(this.#current(id))));
-    // What was typed in place of deleted lines stands before them.
-    const restoredLines = passages.flatMap(passage => {
-      const at = indexOf((passage[0] as Placed).id);
-      const { from, text } = lineAt(whole, at);
-      return at + passage.length >= from + text.length && this.#isLater(from, at, restored) ? at : [];
-    });
-    for (const at of [...new Set([...lineStarts.map(indexOf), ...restoredLines])].sort((a, b) => b - a))
-      if (at > 0 && !whole.slice(at - 1, at + 1).includes('\n') && !lineAt(whole, at).text.startsWith('|'))
-        transaction.replace(at, at, '\n');
+    return {
+      undoing: removed.length + restored.length + marked.length > 0 ? undoing : undefined,
+      left: requested(left),
+      adopted: requested(adopted),
+    };
   }
 }

@@ -3,7 +3,6 @@ import { assert } from '../../base/assert.ts';
 import { compareHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { compareOpIds, opKey, type Context, type OpId } from '../../crdt/context.ts';
 import type { DocumentList } from '../../crdt/document/handles/list.ts';
-import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { DocumentSet } from '../../crdt/document/handles/sets.ts';
 import { List } from '../../crdt/list/list.ts';
 import type { ListOp } from '../../crdt/list/messages.ts';
@@ -11,8 +10,9 @@ import { logContext } from '../../crdt/log-context.ts';
 import type { MVSetOp } from '../../crdt/registers/messages.ts';
 import type { ORSetOp } from '../../crdt/sets/messages.ts';
 import { idAt } from '../../crdt/text/id-range.ts';
-import { isSameValue } from '../../crdt/undo/cells.ts';
 import { valueKey, type Value } from '../../crdt/value.ts';
+import { isUndone, type Origin } from './origins.ts';
+import { ValueHistory } from './value-history.ts';
 
 /** Edits the live document. It must run in a transaction. */
 export type Write = () => unknown;
@@ -27,6 +27,9 @@ const wins = (a: Stamped, b: Stamped | undefined): boolean =>
   b === undefined || (compareHybridTime(a.stamp, b.stamp) || compareOpIds(a.id, b.id)) > 0;
 
 export class RegisterReplay {
+  readonly history = new ValueHistory();
+  /** `Origin.author` of the first undone write. */
+  firstAuthor: string | undefined;
   #kept: (Stamped & { readonly value: Value }) | undefined;
 
   get value(): Value | undefined {
@@ -34,85 +37,114 @@ export class RegisterReplay {
   }
 
   /** `isCarried`: erasing blanks the writes that lost, which must not pass for clearing the register. */
-  take({ id, value: held }: MVSetOp, isUndone: boolean, isCarried: boolean): void {
-    if (isUndone) return;
-    if (held === null) {
+  take({ id, value: held }: MVSetOp, origin: Origin, isCarried: boolean): void {
+    const stamped = held as readonly [number, number, Value] | null;
+    if (isUndone(origin)) {
+      this.firstAuthor ??= origin.author;
+      this.history.takeUndone(stamped?.[2], this.value, origin);
+      return;
+    }
+    this.history.takeKept();
+    if (stamped === null) {
       if (!isCarried) this.#kept = undefined;
       return;
     }
-    const [wallMs, logical, value] = held as readonly [number, number, Value];
+    const [wallMs, logical, value] = stamped;
     const write = { id, stamp: { wallMs, logical }, value };
     if (wins(write, this.#kept)) this.#kept = write;
   }
+}
 
-  writes(map: DocumentMap, key: string): Write[] {
-    const { value } = this;
-    if (isSameValue(map.get(key) ?? null, value ?? null)) return [];
-    return [() => (value === undefined ? map.delete(key) : map.set(key, value))];
-  }
+interface Addition {
+  readonly value: Value;
+  readonly origin: Origin;
+  /** `hidden`: only undone operations have removed or replaced it. */
+  state: 'present' | 'hidden' | 'removed';
+  /** For an undone addition: the hidden ones of the same value. Whoever removes it means those too. */
+  readonly standsFor: readonly Addition[];
 }
 
 export class SetReplay {
-  /** By the key of each addition that stays. */
-  readonly #added = new Map<string, Value>();
-  /** By author and value: the key of the last addition, which replaces that author's earlier ones. */
-  readonly #last = new Map<string, string>();
-  /** By the key of an undone addition: the addition that it replaced. */
-  readonly #replaced = new Map<string, string>();
+  /** By the key of each one's operation. */
+  readonly #additions = new Map<string, Addition>();
+  /** By the key of their value. */
+  readonly #byValue = new Map<string, Addition[]>();
+  /** By replica and value: the last addition, which replaces that replica's earlier ones. */
+  readonly #last = new Map<string, Addition>();
+  /** Someone else has added to it since the last undone operation. */
+  isAddedTo = false;
 
-  take(op: ORSetOp, isUndone: boolean): void {
+  take(op: ORSetOp, origin: Origin): void {
+    if (isUndone(origin)) this.isAddedTo = false;
     if (op.type === 'remove') {
-      for (const dot of isUndone ? [] : op.dots.map(opKey))
-        this.#added.delete(this.#replaced.get(dot) ?? dot);
+      for (const dot of op.dots) remove(this.#additions.get(opKey(dot)), origin);
       return;
     }
+    this.isAddedTo ||= !isUndone(origin);
     const element = op.id.replicaId + valueKey(op.value);
-    const earlier = this.#last.get(element) ?? '';
-    if (isUndone) this.#replaced.set(opKey(op.id), earlier);
-    else {
-      this.#added.delete(earlier);
-      this.#added.set(opKey(op.id), op.value);
-      this.#last.set(element, opKey(op.id));
-    }
+    remove(this.#last.get(element), origin);
+    const equal = (this.#byValue.get(valueKey(op.value)) ?? []).filter(({ state }) => state !== 'removed');
+    const standsFor = isUndone(origin) ? equal.filter(({ state }) => state === 'hidden') : [];
+    const addition: Addition = { value: op.value, origin, state: 'present', standsFor };
+    this.#additions.set(opKey(op.id), addition);
+    this.#byValue.set(valueKey(op.value), [...equal, addition]);
+    this.#last.set(element, addition);
   }
 
-  /** `onlyAdds`: what the undone operations added stays. */
-  writes(live: DocumentSet, onlyAdds: boolean): Write[] {
-    const wanted = new Map([...this.#added.values()].map(value => [valueKey(value), value]));
-    return [
-      ...live
-        .values()
-        .flatMap(value => (onlyAdds || wanted.has(valueKey(value)) ? [] : () => live.remove(value))),
-      ...[...wanted.values()].flatMap(value => (live.has(value) ? [] : () => live.add(value))),
-    ];
+  /** `creator`: what this author added stays. */
+  difference(live: DocumentSet, creator?: string): { readonly surplus: Value[]; readonly missing: Value[] } {
+    const wanted = new Map(
+      [...this.#additions.values()]
+        .filter(
+          ({ state, origin }) => state !== 'removed' && (!isUndone(origin) || origin.author === creator),
+        )
+        .map(({ value }) => [valueKey(value), value]),
+    );
+    return {
+      surplus: live.values().filter(value => !wanted.has(valueKey(value))),
+      missing: [...wanted.values()].filter(value => !live.has(value)),
+    };
   }
+}
+
+function remove(addition: Addition | undefined, by: Origin): void {
+  if (addition === undefined || addition.state === 'removed') return;
+  const isOwn = isUndone(addition.origin) && addition.origin.author === by.author;
+  addition.state = isUndone(by) && !isOwn ? 'hidden' : 'removed';
+  if (!isUndone(by)) for (const earlier of addition.standsFor) earlier.state = 'removed';
 }
 
 /** Later operations may hang on the slot of an undone move. So that move is replayed, but moves a placeholder. */
 export class ListReplay {
   readonly #list = new List(scratchContext());
   readonly #placeholder = (this.#list.localInsert(0, [null])[0] as ListOp).id;
-  readonly #inserted = new Map<string, OpId>();
+  /** By undone operations. */
+  readonly #inserted = new Map<string, { readonly id: OpId; readonly origin: Origin }>();
   readonly #lastMoves = new Map<string, Stamped & { readonly isUndone: boolean }>();
-  /** An undone operation deleted an element from before. */
+  /** A requested operation deleted an element that would be there without it. */
   hasLostElement = false;
 
-  take(op: ListOp, isUndone: boolean): void {
+  take(op: ListOp, origin: Origin): void {
     const applied = this.#list.apply([
-      isUndone && op.type === 'move' ? { ...op, element: this.#placeholder } : op,
+      isUndone(origin) && op.type === 'move' ? { ...op, element: this.#placeholder } : op,
     ]);
     assert(applied.ok, 'a list accepts what its document has accepted');
     if (op.type === 'move' && wins(op, this.#lastMoves.get(opKey(op.element))))
-      this.#lastMoves.set(opKey(op.element), { ...op, isUndone });
-    if (isUndone && op.type === 'insert')
-      for (const id of op.values.map((_, offset) => idAt(op.id, offset))) this.#inserted.set(opKey(id), id);
-    if (isUndone && op.type === 'delete') this.hasLostElement ||= !this.#inserted.has(opKey(op.target));
+      this.#lastMoves.set(opKey(op.element), { ...op, isUndone: isUndone(origin) });
+    if (isUndone(origin) && op.type === 'insert')
+      for (const id of op.values.map((_, offset) => idAt(op.id, offset)))
+        this.#inserted.set(opKey(id), { id, origin });
+    if (origin.role === 'requested' && op.type === 'delete')
+      this.hasLostElement ||= !this.#inserted.has(opKey(op.target));
   }
 
-  deletions(live: DocumentList): Write[] {
-    return [...this.#inserted.values()]
-      .filter(id => live.indexOf(id) !== undefined)
-      .map(id => () => live.delete(live.indexOf(id) as number));
+  /** The comments that undone operations wrote, and that are still there. */
+  comments(live: DocumentList): { readonly origin: Origin; readonly value: Value; readonly write: Write }[] {
+    return [...this.#inserted.values()].flatMap(({ id, origin }) => {
+      const at = live.indexOf(id);
+      if (at === undefined) return [];
+      return { origin, value: live.get(at) ?? null, write: () => live.delete(live.indexOf(id) as number) };
+    });
   }
 
   /** From the first to the last, each goes behind the element that would precede it. */
@@ -127,10 +159,7 @@ export class ListReplay {
         const from = live.indexOf(id) as number;
         const behind = at === 0 ? -1 : (live.indexOf(wanted[at - 1] as OpId) as number);
         const to = behind < from ? behind + 1 : behind;
-        // A move to the same index writes nothing, and a second undo would find the undone move still in force.
-        const via = to === from ? (from + 1) % live.length : from;
-        live.move(from, via);
-        live.move(via, to);
+        if (to !== from) live.move(from, to);
       };
     });
   }

@@ -11,6 +11,8 @@ import { VirtualWorld } from './world.ts';
 import { planPhones, runPhones } from './tabs/phones.ts';
 import { planFamilies, runFamilies } from './families.ts';
 import { planLessons, runLessons } from './lessons.ts';
+import { planMischief, runMischief } from './undoing/mischief.ts';
+import { planClash, runClash } from './undoing/clash.ts';
 import { planSignUps, runSignUps } from './sign-ups.ts';
 import type { Outcome } from '../checker.ts';
 
@@ -45,6 +47,8 @@ const acts = [
   inSteps(planFamilies, runFamilies),
   inSteps(planLessons, runLessons),
   inSteps(planSignUps, runSignUps),
+  inSteps(planMischief, runMischief),
+  inSteps(planClash, runClash),
 ];
 
 export const yearScenario: AsyncScenario = {
@@ -85,6 +89,7 @@ export const yearScenario: AsyncScenario = {
       'lateAnswers',
       'declinedOffers',
     ),
+    ...fromSeeds(20, 'undoChecks', 'takeBackChecks', 'leftSpotChecks', 'clashChecks'),
     ...fromSeeds(500, ...pairs),
   },
   swarm: { seeds: 16, minutes: 0 },

@@ -68,6 +68,38 @@ export const yearPlants = [
     'src/consensus/voters/policy.ts',
     ['allowed?.includes(device) ?? true', 'true'],
   ),
+  plant(
+    'undo-splices-text',
+    2,
+    'an undo restores text that someone has typed over',
+    'src/workspace/changes/text-spots.ts',
+    ['(isActedOn ? left : restored)', '(restored)'],
+  ),
+  plant(
+    'undo-doubles-card',
+    5,
+    'an undo restores a card whose copy stays',
+    'src/workspace/changes/tree-plan.ts',
+    ['this.#context.isElsewhere(id) ?', 'false ?'],
+  ),
+  plant(
+    'undo-changes-a-vote',
+    8,
+    'an undo renames what someone has voted for',
+    'src/workspace/changes/value-history.ts',
+    ['this.agreed = this.#inEffect;', ''],
+  ),
+  plant(
+    'undo-forgets-earlier-undos',
+    1,
+    'an undo takes an earlier culprit for a reaction',
+    'src/workspace/changes/origins.ts',
+    ["request.type === 'undo' ? this.#inForce : []", '[]'],
+  ),
+  plant('guests-miss-a-clash', 0, 'guests are not told of a duplicate slot', 'src/guests/members/sheet.ts', [
+    'clashing.has(name)',
+    'false',
+  ]),
   plant('visitors-hold-tickets', 0, 'absent members keep free places', 'src/bookings/places-alike.ts', [
     'hasOfflineSignUp(document) &&',
     '',

@@ -82,9 +82,9 @@ class WsChanges extends LitElement {
     this.#lastTask = running;
   }
 
-  async #readList(): Promise<void> {
+  /** Goes back until the list has more than `length` changes. */
+  async #readList(length = this.list.changes.length): Promise<void> {
     const { runtime, people } = this;
-    const { length } = this.list.changes;
     // A removal reopens the replica.
     await until(runtime.driver, () => !runtime.locks.state.isMoving);
     const reader = await LogReader.open(runtime.driver, runtime.replica);
@@ -102,12 +102,12 @@ class WsChanges extends LitElement {
     if (this.stage === 'preview' && this.sinceMs === undefined) await this.#plan();
   }
 
-  /** For other people. */
-  #readListAnew(): Promise<void> {
-    this.list = { changes: [], hasEarlier: false };
+  /** Call it when `people` has changed. */
+  async #readListAnew(): Promise<void> {
     this.#spanMs /= spanGrowth;
     if (!this.#isTimeChosen) this.sinceMs = undefined;
-    return this.#readList().then(() => (this.#isTimeChosen ? this.#plan() : undefined));
+    await this.#readList(0);
+    if (this.#isTimeChosen) await this.#plan();
   }
 
   get #request(): UndoRequest | undefined {

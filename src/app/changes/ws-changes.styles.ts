@@ -62,6 +62,9 @@ export const styles = css`
     align-items: center;
     gap: 10px;
   }
+  details .check {
+    padding-inline-start: 16px;
+  }
   .check input {
     flex: none;
     width: 20px;

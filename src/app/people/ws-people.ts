@@ -39,16 +39,20 @@ export class WsPeople extends LitElement {
   /** Whose caret one's own view goes after. */
   @property({ attribute: false }) following: ReplicaId | undefined;
   @state() private choosing = false;
-  #unsubscribe: (() => void) | undefined;
 
-  /** Undos are recorded in the catalogue. */
-  protected override updated(): void {
-    if (this.isConnected) this.#unsubscribe ??= this.session?.catalogue.subscribe(() => this.requestUpdate());
-  }
-  override disconnectedCallback(): void {
-    super.disconnectedCallback();
-    this.#unsubscribe?.();
-    this.#unsubscribe = undefined;
+  constructor() {
+    super();
+    // Undos are recorded in the catalogue.
+    let unsubscribe: (() => void) | undefined;
+    this.addController({
+      hostUpdated: () => {
+        if (this.isConnected) unsubscribe ??= this.session?.catalogue.subscribe(() => this.requestUpdate());
+      },
+      hostDisconnected: () => {
+        unsubscribe?.();
+        unsubscribe = undefined;
+      },
+    });
   }
 
   #self({ profile, status, devices, nameNotes }: SessionView, initials: string): TemplateResult {

@@ -29,7 +29,7 @@ import { TreePlan, type NodeStep } from './tree-plan.ts';
 import { TreeReplay } from './tree-replay.ts';
 import { readUndoRecords, type UndoFacts, type UndoRequest } from './undo-records.ts';
 import { isSame } from './value-history.ts';
-import { ListReplay, RegisterReplay, SetReplay, type Write } from './value-replays.ts';
+import { ListReplay, RegisterReplay, type SetReplay, type Write } from './value-replays.ts';
 
 export type Effect =
   | NodeStep['effect']

@@ -123,13 +123,16 @@ class Mischief {
     const honest = this.#honest[who] as VirtualDevice;
     switch (kind) {
       case 'mischief':
-        return this.#act(this.#culprits[who] as VirtualDevice, step);
+        this.#act(this.#culprits[who] as VirtualDevice, step);
+        return;
       case 'react':
-        return this.#act(honest, step);
+        this.#act(honest, step);
+        return;
       case 'restore':
         return this.#restore(honest, step);
       case 'writeElsewhere':
-        return this.#writeElsewhere(honest);
+        this.#writeElsewhere(honest);
+        return;
       case 'reload':
         this.story.push('Ana reloads');
         await this.#teacher.runtime.close();

@@ -69,6 +69,8 @@ export interface Wish {
   readonly release: Uint8Array | undefined;
   /** Of no interest to its author any more: it was taken by another, and that has been seen. */
   readonly isPutAway: boolean;
+  /** The place that its author's device has seen confirmed (BOOK7). */
+  readonly seenPlace?: number | undefined;
   /** The names of all wishes that are booked together with it, its own included; else none (`together.ts`). */
   readonly parts: readonly string[];
 }
@@ -216,6 +218,7 @@ export function readWishes(
     if (deviceId === undefined || typeof key !== 'string' || key.length > 100) return [];
     if (typeof place !== 'number' || !Number.isInteger(place) || place < 0 || place > placesMax) return [];
     const [who, colour] = profileOf(entry.get('who'));
+    const seen = entry.get('seen');
     const together = entry.get('together');
     let parts: string[] = [];
     // Only a device's own wishes, or anybody could cancel a booking by joining it.
@@ -240,6 +243,7 @@ export function readWishes(
         isWithdrawn: entry.get('withdrawn') === true,
         release: releaseIn(entry.get('release')),
         isPutAway: entry.get('away') === true,
+        ...(typeof seen === 'number' && { seenPlace: placesOf(seen) }),
         parts,
       },
     ];
@@ -417,4 +421,6 @@ export interface Decisions {
   wish(wish: string): WishState | undefined;
   /** Which wish has which place. */
   owners(resource: string): ReadonlyMap<number, string>;
+  /** False if the group is known to be full, so that no further wish for this resource can be decided. */
+  hasRoom?(resource: string): boolean;
 }

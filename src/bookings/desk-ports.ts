@@ -1,6 +1,7 @@
 /** What `WishDesk` needs from the runtime, the Lab or a test. */
 import type { DeviceId, DocumentId } from '../base/ids.ts';
 import type { Document } from '../crdt/document/document.ts';
+import type { WishState } from '../replica/group/client.ts';
 import type { GroupView } from '../replica/group/view.ts';
 
 export interface SheetValues {
@@ -33,6 +34,8 @@ export interface Asker {
   isHere(device: DeviceId): boolean;
   /** The place that an earlier epoch confirmed for a request, by the decider's record. */
   placeBefore?(wish: string): number | undefined;
+  /** A request's outcome by the decider's record, if that is ahead of this device's member. */
+  recorded?(wish: string): WishState | undefined;
   /** The conflicts that the decider's record shows. */
   conflicts?(): GroupView['conflicts'];
   /** The devices that a lock has removed, once all that they wrote before it has arrived. */

@@ -31,6 +31,10 @@ export class KnownDecisions implements Decisions {
     return place === undefined ? undefined : { type: 'confirmed', place };
   }
 
+  hasRoom(resource: string): boolean {
+    return this.#sources.group()?.machine?.hasRoom(resource) ?? true;
+  }
+
   owners(resource: string): ReadonlyMap<number, string> {
     const group = this.#sources.group();
     const before = group?.confirmedBefore.filter(booked => booked.resource === resource) ?? [];

@@ -17,6 +17,7 @@ import { DateClaims } from './date-claims.ts';
 import { isOnline, type Asker, type SheetValues, type Timers } from './desk-ports.ts';
 import { bookWithinPlaces } from './fewer-places.ts';
 import { hasOfflineSignUp } from './held-tickets.ts';
+import { SeenConfirmations } from './seen-confirmations.ts';
 import { jointBookings, nextStep } from './together.ts';
 import { WishIndex } from './wish-index.ts';
 import { planSubmissions, type OpenRequest, type Supply } from './wish-planner.ts';
@@ -34,6 +35,7 @@ export class SheetDesk {
   readonly values: SheetValues;
   readonly index: WishIndex;
   readonly claims: DateClaims;
+  readonly seen: SeenConfirmations;
   readonly close: () => void;
   readonly #documentId: DocumentId;
   readonly #asker: Asker;
@@ -56,6 +58,7 @@ export class SheetDesk {
     this.#wake = afterMs => timers.after(afterMs, look);
     this.index = new WishIndex(values.document, documentId);
     this.claims = new DateClaims(values.document, documentId, this.#wake);
+    this.seen = new SeenConfirmations(asker.deviceId);
     const unsubscribe = values.subscribe(look);
     this.close = () => {
       unsubscribe();
@@ -75,6 +78,7 @@ export class SheetDesk {
     }
     for (const wish of wishes) this.#open.set(wish.name, wish);
     this.claims.readRequests(wishes);
+    this.seen.read(wishes);
     return type === 'reset';
   }
 
@@ -101,6 +105,18 @@ export class SheetDesk {
       edits.push(...this.claims.corrections(client, open));
     }
     if (edits.length > 0) this.values.transact(document => edits.forEach(edit => edit(document)));
+  }
+
+  /** Whether only a change of the sheet or of the group can get this open request any further. */
+  isBlocked(client: GroupClient, stored: Wish): boolean {
+    if (!this.#needsWork(client, stored)) return true;
+    if (client.wish(stored.name) !== undefined) return false;
+    const wish = this.claims.route(stored) ?? stored;
+    if (!this.#isBookable(client, wish)) return true;
+    if (wish.place !== 0 || !wish.waitsForTickets) return false;
+    // BOOK4.
+    const { free, held, isReturning } = this.#supplyOf(client, wish.resource);
+    return free === 0 && held > 0 && !isReturning;
   }
 
   #needsWork(client: GroupClient, wish: Wish): boolean {

@@ -11,11 +11,15 @@ import { readWishes, type Wish } from './booking-sheet.ts';
 import { noteConflicts, unnoted } from './conflicts.ts';
 import type { Asker, Sheets, Timers } from './desk-ports.ts';
 import { PlacesAlike } from './places-alike.ts';
+import { noteSeen } from './seen-confirmations.ts';
 import { needsDecision, SheetDesk } from './sheet-desk.ts';
 import { moveUp } from './waiting-list.ts';
 
 export const isAmong = (peers: SyncStatus['peers'], device: DeviceId): boolean =>
   peers.some(({ deviceId, state }) => deviceId === device && state !== 'gone');
+
+const awaitsDecision = (wish: Wish, state: WishState | undefined): boolean =>
+  needsDecision(wish, state) && !(wish.isWithdrawn && state === undefined);
 
 /** Debounces the list of sheets: a newcomer gets thousands of documents one by one. */
 const listDelayMs = 100;
@@ -66,7 +70,14 @@ export class WishDesk {
       if (client !== undefined && view?.decides === true)
         for (const step of moveUp(values.document, documentId, client, this.#asker.wallMs?.() ?? 0))
           values.transact(step);
+      // A leader records its decisions in its own log, which no lock cuts off while it stays.
+      const isLeading = view?.role === 'leader';
+      const seen = isLeading
+        ? []
+        : desk.seen.takeDue(name => this.#asker.recorded?.(name) ?? client?.wish(name));
+      if (seen.length > 0) values.transact(document => noteSeen(document, seen));
       const conflicts = unnoted(values.document, [
+        ...(client === undefined ? [] : desk.seen.conflicts(client)),
         ...(view?.conflicts ?? []),
         ...(this.#asker.conflicts?.() ?? []),
       ]);
@@ -107,9 +118,16 @@ export class WishDesk {
   }
   /** Whether any request waits for a decision. */
   isAwaited(stateOf: (wish: string) => WishState | undefined): boolean {
-    return this.wishes().some(wish => {
-      const state = stateOf(wish.name);
-      return needsDecision(wish, state) && !(wish.isWithdrawn && state === undefined);
+    return this.wishes().some(wish => awaitsDecision(wish, stateOf(wish.name)));
+  }
+  /** Whether a request waits that this device can get decided as things are. One for a deleted slot does not count. */
+  hasWork(stateOf: (wish: string) => WishState | undefined): boolean {
+    const client = this.#client();
+    return this.#sheets.list().some(({ documentId }) => {
+      const desk = this.#desks.get(documentId);
+      return readWishes(this.#sheets.valuesOf(documentId).document, documentId).some(
+        wish => awaitsDecision(wish, stateOf(wish.name)) && !(client && desk?.isBlocked(client, wish)),
+      );
     });
   }
 

@@ -43,6 +43,7 @@ export class BookingService implements Service {
       isHere: device => isAmong(replica.status().peers, device),
       wallMs: () => platform.clock.wallMs(),
       placeBefore: wish => decisions.record.placeBefore(wish),
+      recorded: wish => decisions.record.wish(wish),
       removed: () => {
         const hasLocks = replica.gate?.access.locks.every(({ batch }) => replica.has(batch.id));
         return hasLocks === true ? replica.removedDevices : [];

@@ -70,6 +70,8 @@ export interface SlotSnapshot {
 export interface SheetSnapshot {
   /** Bookings for each person; 0 means no limit. */
   readonly limit: number;
+  /** Set while sign-up is closed. `book` and `request` then throw a `WorkspaceError` with the reason `past`. */
+  readonly closed?: true;
   readonly slots: readonly SlotSnapshot[];
 }
 
@@ -230,6 +232,7 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
     }
     return {
       limit: limitOf(this.document),
+      ...(closingOf(this.document) && { closed: true }),
       slots: Array.from(slots.values(), ({ slot: { key, title, kind, places, when }, bookings }) => ({
         id: key,
         title,

@@ -1,0 +1,68 @@
+/**
+ * Keeps the evidence that a request's author was shown *Confirmed* (BOOK7). The decider's record is not enough: a lock
+ * that removes the decider cuts off its last entries, and a member's own state is not applied again without a leader.
+ * So the author's device notes the place in the request.
+ */
+import type { DeviceId } from '../base/ids.ts';
+import type { Document } from '../crdt/document/document.ts';
+import type { GroupView } from '../replica/group/view.ts';
+import type { Decisions, Wish } from './booking-sheet.ts';
+
+/** In one transaction. The next pass notes the rest. */
+const notesMax = 200;
+
+export interface Confirmation {
+  readonly wish: string;
+  readonly place: number;
+}
+
+export class SeenConfirmations {
+  readonly #deviceId: DeviceId;
+  /** This device's requests that have no note, and may yet be confirmed. */
+  readonly #unnoted = new Set<string>();
+  /** Anybody's requests with a note, until this epoch has confirmed them too. */
+  readonly #noted = new Map<string, Wish>();
+
+  constructor(deviceId: DeviceId) {
+    this.#deviceId = deviceId;
+  }
+
+  /** Call it with each request that has changed, and with all of them in a new epoch. */
+  read(wishes: readonly Wish[]): void {
+    for (const wish of wishes) {
+      this.#unnoted.delete(wish.name);
+      this.#noted.delete(wish.name);
+      if (wish.isWithdrawn || wish.isPutAway) continue;
+      if (wish.seenPlace !== undefined) this.#noted.set(wish.name, wish);
+      else if (wish.deviceId === this.#deviceId) this.#unnoted.add(wish.name);
+    }
+  }
+
+  /** Takes the confirmations that are to be noted. */
+  takeDue(stateOf: Decisions['wish']): Confirmation[] {
+    const due: Confirmation[] = [];
+    for (const wish of this.#unnoted) {
+      const state = stateOf(wish);
+      if (state === undefined || state.type === 'reserved') continue;
+      this.#unnoted.delete(wish);
+      if (state.type === 'confirmed') due.push({ wish, place: state.place });
+      if (due.length === notesMax) break;
+    }
+    return due;
+  }
+
+  /** The noted places that the group has given to somebody else. */
+  conflicts(group: Decisions): GroupView['conflicts'] {
+    const found = [];
+    for (const { name: wish, resource, seenPlace: place = 0 } of this.#noted.values()) {
+      const type = group.wish(wish)?.type;
+      if (type === 'taken') found.push({ wish, resource, place, owner: group.owners(resource).get(place) });
+      if (type !== undefined && type !== 'reserved') this.#noted.delete(wish);
+    }
+    return found;
+  }
+}
+
+export function noteSeen(document: Document, confirmations: readonly Confirmation[]): void {
+  for (const { wish, place } of confirmations) document.map('wishes').map(wish).set('seen', place);
+}

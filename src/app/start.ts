@@ -10,6 +10,8 @@ import { OpenFailure } from './runtime/gather.ts';
 import { chunkStuckEvent } from '../ui/import-chunk.ts';
 import { openSpace, reopen } from './runtime/open-space.ts';
 import * as shell from './shell.ts';
+import { showAtField, watchLengthLimits } from '../ui/length-limit.ts';
+import { tooLongWords } from '../ui/length-words.ts';
 import { errorMessage } from '../base/errors.ts';
 
 /** Whether a route leads to a place in the space that this tab has open. */
@@ -48,6 +50,7 @@ export function start(root: HTMLElement, arrival: Arrival): void {
     shell.showFailed(root, failureOf(error, arrival));
   });
   if (arrival.type === 'opening') void loadFacesAfterEditor(arrival.isGuest ? shown : undefined);
+  watchLengthLimits(document, (field, most) => showAtField(field, tooLongWords(most)));
   // A page that comes back from the browser's back-forward cache has closed its space, so it starts
   // again.
   addEventListener('pageshow', event => {

@@ -25,6 +25,8 @@ export interface GuestAnswer {
   readonly requests: readonly GuestRequest[];
   /** The view of the replies, and of requests that name none. Version 1.1 neither writes nor reads it. */
   readonly view?: number | undefined;
+  /** When it was made, by its guest's clock (GUEST17). Only for a sheet. Versions up to 1.3 neither write nor store it. */
+  readonly atMs?: number | undefined;
 }
 
 export const blankAnswer: GuestAnswer = { revision: 0, name: '', replies: {}, requests: [] };
@@ -54,7 +56,7 @@ export const isRequest = ({ item, place, since }: GuestRequest): boolean =>
 
 export function parseAnswer(json: string): GuestAnswer | undefined {
   try {
-    const { revision, name, replies, requests, view } = JSON.parse(json) as GuestAnswer;
+    const { revision, name, replies, requests, view, atMs } = JSON.parse(json) as GuestAnswer;
     const given = Object.entries(replies);
     const answer = {
       revision,
@@ -62,14 +64,16 @@ export function parseAnswer(json: string): GuestAnswer | undefined {
       replies: Object.fromEntries(given),
       requests: requests.map(({ item, place, since, view }) => ({ item, place, since, ...viewField(view) })),
       ...viewField(view),
+      ...(isUpTo(atMs, Number.MAX_SAFE_INTEGER) && { atMs }),
     };
     const isValid =
-      isUpTo(revision, guestLimits.revisions) &&
+      // No request is made beyond `revisions`, and each that stands can still be cancelled.
+      isUpTo(revision, guestLimits.revisions + guestLimits.requestsPerAnswer) &&
       revision > 0 &&
       answer.name !== '' &&
       given.length <= guestLimits.pollAnswers &&
       given.every(([item, reply]) => isItem(item) && ['y', 'm', 'n'].includes(reply)) &&
-      requests.length <= guestLimits.requestsPerGuest &&
+      requests.length <= guestLimits.requestsPerAnswer &&
       requests.every(request => isRequest(request) && request.since <= revision);
     return isValid ? answer : undefined;
   } catch {

@@ -17,11 +17,13 @@ import {
 import { repliesFor } from './question-replies.ts';
 import { RequestQueue } from './queue.ts';
 import { fitsInbox, openAnswer, sealAnswer, sealingSecretOf } from './sealed-answer.ts';
-import { isClosed, labelIn, marksOf, openView, receiptKeyOf, type View } from './view.ts';
+import { isClosed, labelIn, marksOf, openView, receiptKeyOf, type SheetContent, type View } from './view.ts';
 
 export interface GuestPorts extends Tools {
   readonly host: Host;
   readonly storage: GuestStorage;
+  /** This browser's clock. Without it, only a member's clock says which bookings are over (GUEST17). */
+  readonly wallMs?: () => number;
   /** Notifies a member whose tabs are closed (src/push). */
   readonly ring?: (bell: string) => unknown;
 }
@@ -129,14 +131,19 @@ export class GuestClient {
 
   /** These resolve to false if the link is not open, or the answer would be beyond a limit. */
   reply(name: string, replies: GuestAnswer['replies']): Promise<boolean> {
-    return this.#change(this.person, name, () => ({ replies }));
+    const { person } = this;
+    const isWithdrawal = (): boolean =>
+      Object.keys(replies).length === 0 && Object.keys(person.answer.replies).length > 0;
+    return this.#change(person, name, () =>
+      person.isOutOfChanges && !isWithdrawal() ? undefined : { replies },
+    );
   }
   /** `reply`: to the sheet's question. False also if sign-up is closed. */
   book(name: string, item: string, place = 0, reply = ''): Promise<boolean> {
     const { person } = this;
     const view = this.view?.sequence;
     return this.#change(person, name, () =>
-      this.isSignUpClosed ? undefined : withRequest(person, { item, place, view }, reply),
+      this.isSignUpClosed || this.exhausted ? undefined : withRequest(person, { item, place, view }, reply),
     );
   }
   cancel(name: string, request: GuestRequest, person = this.person): Promise<boolean> {
@@ -150,12 +157,16 @@ export class GuestClient {
   get isSignUpClosed(): boolean {
     return this.view?.content.kind === 'sheet' && this.view.content.isClosed === true;
   }
+  get exhausted(): SheetContent['exhausted'] {
+    return this.view?.content.kind === 'sheet' ? this.view.content.exhausted : undefined;
+  }
   /** Whether the shown person's answer has room for one more request with this reply. */
   fitsReply(name: string, reply: string): boolean {
     const { person } = this;
     const view = this.view?.sequence;
     const changed = withRequest(person, { item: '0'.repeat(16), place: 0xffff, view }, reply);
-    return checked({ ...changed, name, view, revision: person.answer.revision + 1 }) !== undefined;
+    const atMs = this.#ports.wallMs?.();
+    return checked({ ...changed, name, view, atMs, revision: person.answer.revision + 1 }) !== undefined;
   }
 
   #change(
@@ -173,7 +184,8 @@ export class GuestClient {
       // Writers of 1.2 read one view for all requests, so it is that of the earliest which they may lack.
       const isPending = person.requests.some(({ state }) => state === 'unsent' || state === 'sent');
       const seen = isPending ? person.own.view : shown?.sequence;
-      const answer = changed && checked({ ...person.answer, ...changed, revision, name, view: seen });
+      const atMs = view?.content.kind === 'sheet' ? this.#ports.wallMs?.() : undefined;
+      const answer = changed && checked({ ...person.answer, ...changed, revision, name, view: seen, atMs });
       // A paused view has no receipts to continue from.
       if (answer === undefined || view === undefined || view.content.kind === 'paused') return false;
       this.#loadPeople(view, person);

@@ -52,7 +52,7 @@ test('[GUEST2] [GUEST4] an answer opens only whole, with the inbox’s key, and 
 test.each<object>([
   { revision: 0 },
   { revision: 1.5 },
-  { revision: 101 },
+  { revision: 2041 },
   { revision: '1' },
   { name: ' \u202e' },
   { name: ['Pia'] },
@@ -61,7 +61,7 @@ test.each<object>([
   { replies: { [item]: 'yes' } },
   { requests: [null] },
   { requests: [{ item, place: -1, since: 1 }] },
-  { requests: Array(21).fill({ item, place: 0, since: 1 }) },
+  { requests: Array(41).fill({ item, place: 0, since: 1 }) },
 ])('[GUEST4] malformed answer %# is skipped', change => {
   expect(parseAnswer(JSON.stringify({ ...answer, ...change }))).toBeUndefined();
 });

@@ -324,7 +324,8 @@ test(
       add(1);
       await ana.guests.sync();
       await pia.refresh();
-      expect([pia.view?.content, await ana.guests.create(pollId)]).toEqual([{ kind: 'paused' }, 'too-large']);
+      expect(itemsOf(pia)).toEqual(itemsOf(last));
+      expect(pia.view?.content).toMatchObject({ kind: 'poll', reach: { more: 1 } });
     }),
 );
 

@@ -6,18 +6,26 @@ export const guestLimits = {
   guests: 250,
   /** With the removed ones, which keep a receipt. */
   guestsEver: 1000,
-  /** Each adds to the history of the space. */
-  revisions: 100,
+  /** Each adds to the history of the space. Beyond it a guest can only cancel or withdraw. Versions up to 1.3 accept 100. */
+  revisions: 2000,
+  /** In a view. */
   pollAnswers: 100,
-  /** In a view. Past ones are left out to make room. */
+  /** Offered in a view. Guests' own bookings come on top (GUEST22). */
   slots: 500,
+  /** For coming slots. */
   requestsPerGuest: 20,
-  /** By all guests of a sheet. The group never forgets a request, and keeps 65,536. */
-  requests: 1000,
+  /** A receipt with more than this leaves out requests that are over. */
+  requestsRecent: 10,
+  /** The coming ones, and as many that have passed since the last receipt. Versions up to 1.3 accept 20. */
+  requestsPerAnswer: 40,
+  /** For coming slots, by all guests of a sheet. Each must fit the view with its slot. */
+  requestsOpen: 1000,
+  /** By all guests of a sheet, with cancelled ones. The group never forgets a request, and keeps 65,536. */
+  requests: 10_000,
   nameLength: 60,
   /** To a sheet's question. All of one guest's must fit `pollAnswers` keys, which is 700 bytes. */
   replyLength: 120,
-  answerBytes: 4096,
+  answerBytes: 8192,
   /** A page before compression, in UTF-16 units of JSON. It is stored in one transaction. */
   pageLength: 150_000,
 } as const;

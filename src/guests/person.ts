@@ -10,6 +10,7 @@ import {
   type GuestRequest,
 } from './answer.ts';
 import { derive, type LinkKeys, type Tools } from './keys.ts';
+import { guestLimits } from './limits.ts';
 import { repliesFor } from './question-replies.ts';
 import { guestIdOf } from './sealed-answer.ts';
 import {
@@ -89,6 +90,11 @@ export class GuestPerson {
           : Object.fromEntries(replies),
       requests: receipt.requests ?? [],
     };
+  }
+
+  /** They can still cancel and withdraw (GUEST13). */
+  get isOutOfChanges(): boolean {
+    return this.answer.revision >= guestLimits.revisions;
   }
 
   get delivery(): Delivery {

@@ -20,6 +20,16 @@ export interface Slot extends Item {
   /** Only if places are numbered. */
   readonly takenSeats?: readonly number[];
   readonly names: readonly string[];
+  /** It is outside the window, and listed only because a guest has asked for it (GUEST22). */
+  readonly isOutside?: true | undefined;
+}
+
+/** What a view leaves out for lack of room (GUEST13). Versions up to 1.3 neither write nor show it. */
+export interface Reach {
+  /** How many choices or coming slots. */
+  readonly more: number;
+  /** When the last offered slot starts, if later ones follow as time passes. */
+  readonly untilMs?: number | undefined;
 }
 
 /**
@@ -62,6 +72,9 @@ export interface PollContent {
     readonly isChosen?: true;
   })[];
   readonly people: readonly (readonly [name: string, replies: string])[];
+  /** The link shows names, but they do not fit. */
+  readonly lacksNames?: true | undefined;
+  readonly reach?: Reach | undefined;
 }
 
 export interface SheetContent {
@@ -74,6 +87,11 @@ export interface SheetContent {
   /** Bookings per guest. */
   readonly limit: number;
   readonly items: readonly Slot[];
+  /** The link shows names, but they do not fit. */
+  readonly lacksNames?: true | undefined;
+  readonly reach?: Reach | undefined;
+  /** The limit on all guests' requests that is reached. No new one is taken in. */
+  readonly exhausted?: 'requests' | 'requestsOpen' | undefined;
 }
 
 /** Text, or an element. `detail`: the address of a link, or the first number of a list. */

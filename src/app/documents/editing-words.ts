@@ -2,6 +2,7 @@
 import type { Question } from '../../ui/ask.ts';
 import { type Verb } from './kind.ts';
 import { listOf } from '../../ui/format.ts';
+import { guestLimits } from '../../guests/limits.ts';
 import { t } from '../../ui/messages.ts';
 import { nameOf } from '../../ui/names.ts';
 import { recordedTitle } from './dates/local-dates.ts';
@@ -15,7 +16,8 @@ export const words = {
     nameNeeded: t('editing.forSomeone.nameNeeded', 'Enter their name.'),
     refused: t(
       'editing.forSomeone.refused',
-      'That wasn’t entered. It has changed meanwhile, or there is no room for more guests.',
+      'That wasn’t entered. It has changed meanwhile, or the document has its {most} guests. Removing answers makes room.',
+      { most: guestLimits.guests },
     ),
   },
   edit: t('editing.edit', 'Edit'),

@@ -1,9 +1,6 @@
 /** What a guest link means for each kind of document that can have one. */
-import { guestLimits } from '../../guests/limits.ts';
 import type { ListedDocument } from './documents-controller.ts';
 import { t } from '../../ui/messages.ts';
-
-const { pollAnswers, slots } = guestLimits;
 
 const byKind = {
   poll: {
@@ -14,8 +11,7 @@ const byKind = {
     limits: t('guestLink.poll.limits', 'Nothing stops one person from answering under several names.'),
     size: t(
       'guestLink.poll.size',
-      'A poll can have {pollAnswers} choices, and must fit 48 kB when compressed.',
-      { pollAnswers },
+      'Its choices and answers must fit 48 kB when compressed. Shorten the choices, or remove answers.',
     ),
     reminder: (title: string) =>
       t('guestLink.poll.reminder', 'Reminder: please answer “{title}”. No account is needed.', { title }),
@@ -31,8 +27,7 @@ const byKind = {
     ),
     size: t(
       'guestLink.bookings.size',
-      'A sheet can have {slots} coming slots, and must fit 48 kB when compressed.',
-      { slots },
+      'Its guests’ bookings must fit 48 kB when compressed. Shorten the slots’ names, or remove answers.',
     ),
     reminder: (title: string) =>
       t('guestLink.bookings.reminder', 'Reminder: please sign up for “{title}”. No account is needed.', {
@@ -45,7 +40,10 @@ const byKind = {
       'Guests can read this page as it is now, with any names in it, and nothing else of the space. They see later changes only when you publish them.',
     ),
     limits: t('guestLink.page.limits', 'Pictures, files, comments and links that open a space are left out.'),
-    size: t('guestLink.page.size', 'A page can have about 15,000 words, and must fit 48 kB when compressed.'),
+    size: t(
+      'guestLink.page.size',
+      'A page can have about 15,000 words, and must fit 48 kB when compressed. Shorten it, or divide it.',
+    ),
     reminder: (title: string) =>
       t('guestLink.page.reminder', 'Reminder: please read “{title}”. No account is needed.', { title }),
   },

@@ -1,7 +1,7 @@
 /** What organisers read about guest links. */
 import { guestLimits } from '../../guests/limits.ts';
 import type { LinkRefusal, LinkStatus } from '../../guests/members/service.ts';
-import { listOf } from '../../ui/format.ts';
+import { listOf, numberOf } from '../../ui/format.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { wordsFor } from '../documents/guest-words.ts';
 import { t } from '../../ui/messages.ts';
@@ -109,7 +109,36 @@ export const words = {
     t('guestLink.answered', '{count, plural, one {{count} guest answered} other {{count} guests answered}}', {
       count,
     }),
-  full: t('guestLink.full', 'No more guests can answer.'),
+  full: t(
+    'guestLink.full',
+    'No more guests can answer: the limit is {most}, or {ever} with removed ones. Remove answers, or use a new document.',
+    { most: numberOf(guestLimits.guests), ever: numberOf(guestLimits.guestsEver) },
+  ),
+  window: (day: string): string =>
+    t(
+      'guestLink.window',
+      'Guests can book up to {day}. Later slots open by themselves as earlier ones pass.',
+      { day },
+    ),
+  leftOut: (count: number, most: number): string =>
+    t(
+      'guestLink.leftOut',
+      'Guests are offered {most} entries, and don’t see {count} more. Delete some, or use a second document.',
+      { count: numberOf(count), most: numberOf(most) },
+    ),
+  namesLeftOut: t('guestLink.namesLeftOut', 'Names are left out, because what guests see must fit 48 kB.'),
+  exhausted: {
+    requests: t(
+      'guestLink.exhausted.requests',
+      'Guests have made the {most} requests that a sheet can take. They can still cancel. Use a new sheet for more.',
+      { most: numberOf(guestLimits.requests) },
+    ),
+    requestsOpen: t(
+      'guestLink.exhausted.requestsOpen',
+      'Guests have {most} coming bookings, which is the limit. They can book again when some are over or cancelled.',
+      { most: numberOf(guestLimits.requestsOpen) },
+    ),
+  },
   expires: (days: number): string =>
     t(
       'guestLink.expires',

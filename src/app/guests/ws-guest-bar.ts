@@ -1,13 +1,13 @@
 /** Below a document that has a guest link, so that nobody writes in it without knowing. */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { hasRoom } from '../../guests/members/records.ts';
 import type { GuestService } from '../../guests/members/service.ts';
 import { base } from '../../ui/base.styles.ts';
 import { Following } from '../../ui/following.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { guestLinkWords, openGuestLink } from '../documents/guest-links.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { limitNotes } from './limit-notes.ts';
 import { isOutdated } from './page-copy.ts';
 import { statusWords, words } from './words.ts';
 import { sharedNamesNote } from './shared-names.ts';
@@ -56,8 +56,7 @@ export class WsGuestBar extends LitElement {
       <p>
         <b>${words.shared}</b>
         ${isOutdated(session, link) ? words.outdated : statusWords(service.statusOf(link), document)}
-        ${hasRoom(session.valuesOf(link.documentId).document) ? nothing : words.full}
-        ${sharedNamesNote(session, link.documentId)}
+        ${limitNotes(session, service, link)} ${sharedNamesNote(session, link.documentId)}
       </p>
       <button type="button" class="button quiet" @click=${() => openGuestLink(this, session, document)}>
         ${guestLinkWords.open}

@@ -22,6 +22,7 @@ import { frameWords } from '../session/frame-words.ts';
 import { settingsHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { copyPage, isOutdated } from './page-copy.ts';
+import { limitNotes } from './limit-notes.ts';
 import { statusWords, words } from './words.ts';
 import { hasRequests, wordsFor } from '../documents/guest-words.ts';
 import { findPublicRoot, forOthers, isLocalOnly } from '../session/public-root.ts';
@@ -200,6 +201,7 @@ class WsGuestLink extends LitElement {
       </div>
       <p role="status">
         <b>${hasChanges ? words.outdated : statusWords(service.statusOf(link), document)}</b>
+        ${limitNotes(this.session, service, link)}
         ${document.kind === 'page' ? nothing : words.names(link.showsNames)}
       </p>
       <p><small>${words.expires(service.keptDays)}</small></p>

@@ -40,6 +40,8 @@ interface Seen {
   /** Of the mailbox and the inboxes. */
   readonly partIds: readonly string[];
   readonly inboxes: readonly Uint8Array[];
+  /** Then a visit is due each day. */
+  readonly hasWindow?: boolean;
 }
 
 /** By server. They remember the lists, so a look costs what has changed. */
@@ -70,10 +72,11 @@ async function visitIfDue(profiles: ProfileStore, record: SpaceRecord): Promise<
   const { spaceId, openedMs } = record;
   const holder = await holderOf(webLocks, slotLockOf(spaceId, 0));
   if (holder === 'running' || holder === 'unfenced') return;
-  const markOf = ({ partIds, inboxes }: Seen): string =>
+  const markOf = ({ partIds, inboxes, hasWindow }: Seen): string =>
     [
       toHex(nobleCrypto.sha256(utf8(JSON.stringify([openedMs, partIds.toSorted()])))),
       ...inboxes.map(toHex),
+      ...(hasWindow ? [new Date().toISOString().slice(0, 10)] : []),
     ].join(' ');
   const mark = visitMarkOf(spaceId);
   const inboxes =
@@ -83,8 +86,9 @@ async function visitIfDue(profiles: ProfileStore, record: SpaceRecord): Promise<
       .map(fromHex) ?? [];
   const { token } = mailboxKeysOf(nobleCrypto, (await load.spaceLocks()).keysOf(record).storage);
   const partIds = await partIdsIn([token, ...inboxes]);
+  const isSeen = [false, true].some(hasWindow => mark === markOf({ partIds, inboxes, hasWindow }));
   // Most spaces have no mailbox.
-  if (mark === markOf({ partIds, inboxes }) || (mark === undefined && partIds.length === 0)) return;
+  if (isSeen || (mark === undefined && partIds.length === 0)) return;
   const slot = await claimSlot(webLocks, spaceId);
   try {
     if (slot === undefined) return;
@@ -152,11 +156,11 @@ async function serve(runtime: SpaceRuntime, mailbox: MailboxService): Promise<Se
   // Listed first, so that an answer which arrives during the visit causes another.
   const answerIds = await partIdsIn(inboxes);
   const before = runtime.replica.delivered.length;
-  const { hasNewAnswers, isDone } = await serveUnattended(runtime, mailbox);
+  const { hasNewAnswers, isDone, hasWindow } = await serveUnattended(runtime, mailbox);
   if (hasNewAnswers) markNews(runtime.spaceId, true);
   // A member's request may have come with the last fetch.
   if (!isDone || hasOthersEdits(runtime.replica, before)) return undefined;
-  return { partIds: [...mailbox.partIds, ...answerIds], inboxes };
+  return { partIds: [...mailbox.partIds, ...answerIds], inboxes, hasWindow };
 }
 
 function hasOthersEdits(replica: Replica, from: number): boolean {

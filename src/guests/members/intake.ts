@@ -8,7 +8,7 @@ import { repliesToCarry } from './guest-requests.ts';
 import type { LinkMailboxes } from './link-mailboxes.ts';
 import { ballotReconciler, pollTitleRecorder } from './poll.ts';
 import { deleteSuperseded, hasRoom, readGuests, revisionOf, storeAnswer } from './records.ts';
-import { keptWishes, sheetTitleRecorder, wishReconciler, type NewWish } from './sheet.ts';
+import { keptWishFinder, sheetTitleRecorder, wishReconciler, type NewWish } from './sheet.ts';
 
 /** A document that guests can answer. */
 export interface Answerable {
@@ -52,13 +52,14 @@ export const offerOf = (view: View | undefined): string =>
 
 /** `earlier`: what their guests saw, unless an answer or a request names the published view. */
 export function storeAnswers(target: Answerable, mailboxes: LinkMailboxes, earlier: View | undefined): void {
-  const { kind, document, documentId, transact, nowMs } = target;
+  const { kind, document, documentId, transact, decisions, nowMs } = target;
   const { answers, queue, view: published } = mailboxes;
   const isDue = dueFilter(target, mailboxes);
   const viewAt = (sequence = 0): View | undefined =>
     published !== undefined && sequence >= published.sequence ? published : earlier;
   const recordTitles =
     kind === 'poll' ? pollTitleRecorder(document, viewAt) : sheetTitleRecorder(document, documentId, viewAt);
+  const keptOf = kind === 'poll' ? () => [] : keptWishFinder(document, documentId, decisions);
   // The earliest request for a place is decided first, so the times follow the host's order (GUEST15).
   const line = queue.inOrder(answers.filter(isDue));
   const firstMs = 1 + Math.max(nowMs, readGuests(document).at(-1)?.receivedMs ?? 0);
@@ -67,11 +68,7 @@ export function storeAnswers(target: Answerable, mailboxes: LinkMailboxes, earli
     if (isDue(signed))
       transact(() => {
         const askedMs = signed.answer.requests.map(request => firstMs + line.indexOf(request));
-        const kept = keptWishes(
-          document,
-          signed,
-          viewAt(signed.answer.view)?.receipts[receiptKeyOf(signed.id)],
-        );
+        const kept = keptOf(signed, viewAt(signed.answer.view)?.receipts[receiptKeyOf(signed.id)]);
         const carriedReplies = repliesToCarry(document, signed.id, signed.answer, kept);
         storeAnswer(document, signed, {
           receivedMs: firstMs + line.length + at,

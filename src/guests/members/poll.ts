@@ -8,11 +8,11 @@ import { ballotOf, isDatePoll, pollTree, readPoll, type Poll } from '../../works
 import { formerTitle, recordAgreed } from '../../workspace/model/agreed.ts';
 import { nodeHashOf } from '../answer.ts';
 import type { SignedAnswer } from '../sealed-answer.ts';
-import type { Receipt } from '../view.ts';
+import type { Receipt, View } from '../view.ts';
 import { guestLimits } from '../limits.ts';
 import { formerTitleIn, itemIdsOf, itemOf, type ViewLookup } from './items.ts';
 import { copyName, plainName, profileOf, type Guest } from './records.ts';
-import type { Shown, Unfit } from './views.ts';
+import type { Shown } from './views.ts';
 
 const storedReplies = { y: null, m: 'maybe', n: 'no' } as const;
 
@@ -76,15 +76,44 @@ function changeFinder(document: Document, { answers }: Poll): (guest: Guest) => 
   };
 }
 
-export function showPoll(document: Document, directory: Directory, showsNames: boolean): Shown | Unfit {
+/**
+ * The choices that guests see (GUEST13). A new one never displaces one that they have answered or been shown: a
+ * guest's next answer would lack it.
+ */
+function offeredIn(
+  { answers, winner }: ReturnType<typeof readResult>,
+  guests: readonly Guest[],
+  published: View | undefined,
+): ReturnType<typeof readResult>['answers'] {
+  if (answers.length <= guestLimits.pollAnswers) return answers;
+  const having = (ids: readonly string[]) => {
+    const nodes = new Set(ids.map(nodeHashOf));
+    return answers.filter(answer => itemIdsOf(answer).some(id => nodes.has(nodeHashOf(id))));
+  };
+  const answered = having(guests.flatMap(({ replies }) => Object.keys(replies)));
+  const shown = having(published?.content.kind === 'poll' ? published.content.items.map(({ id }) => id) : []);
+  const ranked = [...new Set([...answered, ...shown, ...answers])];
+  const offered = new Set(ranked.slice(0, Math.max(guestLimits.pollAnswers, answered.length)));
+  return answers.filter(answer => offered.has(answer) || answer.key === winner?.key);
+}
+
+/** The whole view, and one without names for when that does not fit. */
+export function showPoll(
+  document: Document,
+  { showsNames }: { readonly showsNames: boolean },
+  guests: readonly Guest[],
+  directory: Directory,
+  published: View | undefined,
+): Shown[] | 'tally' {
   const poll = readResult(document, directory);
-  const { answers, people } = poll;
+  const { people } = poll;
   if (poll.by === 'tally') return 'tally';
-  if (answers.length > guestLimits.pollAnswers) return 'too-large';
+  const answers = offeredIn(poll, guests, published);
+  const more = poll.answers.length - answers.length;
   const changesOf = changeFinder(document, poll);
   const lettersOf = (person: Respondent | undefined): string =>
     answers.map(({ key }) => person?.replies.get(key)?.charAt(0) ?? '-').join('');
-  return {
+  const shownWith = (hasNames: boolean): Shown => ({
     content: {
       kind: 'poll',
       description: poll.description,
@@ -97,17 +126,20 @@ export function showPoll(document: Document, directory: Directory, showsNames: b
         ...(answer.key === poll.winner?.key && { isChosen: true }),
       })),
       // Writers sort names by their own language, and must publish the same view.
-      people: showsNames
+      people: hasNames
         ? people
             .map(person => [plainName(person.deviceId, person.name), lettersOf(person)] as const)
             .filter(([, letters]) => /\w/.test(letters))
             .sort()
         : [],
+      lacksNames: (showsNames && !hasNames) || undefined,
+      reach: more > 0 ? { more } : undefined,
     },
     receiptOf: (guest, title) => ({
       replies: lettersOf(people.find(({ deviceId }) => deviceId === guest.id)),
       changes: changesOf(guest),
       titleWas: formerTitle(document, undefined, guest.id, title),
     }),
-  };
+  });
+  return showsNames ? [shownWith(true), shownWith(false)] : [shownWith(false)];
 }

@@ -23,7 +23,7 @@ import type { Directory } from '../../workspace/model/people.ts';
 import { encodeFragment, keyBytes, viewTokenOf, type Tools } from '../keys.ts';
 import { guestLimits } from '../limits.ts';
 import { HostFailure, signPut, type Host } from '../parts.ts';
-import { endingOf, type View } from '../view.ts';
+import { endingOf, type PollContent, type SheetContent, type View } from '../view.ts';
 import { sendEnding } from './endings.ts';
 import { LinkMailboxes } from './link-mailboxes.ts';
 import {
@@ -132,6 +132,11 @@ export class GuestService implements Service {
   statusOf({ id }: GuestLink): LinkStatus {
     const status = this.#statuses.get(id) ?? 'publishing';
     return status === 'published' && this.#outdated.has(id) ? 'publishing' : status;
+  }
+  /** The poll or sheet as guests see it, as of the last round. */
+  shownBy({ id }: GuestLink): PollContent | SheetContent | undefined {
+    const content = this.#mailboxes.get(id)?.view?.content;
+    return content && 'items' in content ? content : undefined;
   }
   /** A view is about to be published. */
   get isSending(): boolean {
@@ -365,6 +370,8 @@ export class GuestService implements Service {
     const { mailbox } = this.#sources;
     const { published, publishingKey } = mailboxes;
     const present = await this.#viewOf(link, mailboxes);
+    // Guests keep the last view that fitted, in which they can still cancel (GUEST13).
+    if (present.unfit === 'too-large' && mailboxes.view !== undefined) return present.unfit;
     if (typeof published === 'object' && isCurrent(published, present.view))
       return present.unfit ?? 'published';
     if (publishingKey === undefined) return 'no-key';
@@ -372,6 +379,7 @@ export class GuestService implements Service {
     await mailbox.catchUp();
     if (!mailbox.status.isFetched) return mailbox.status.failure ?? 'unreachable';
     const { view, unfit } = await this.#viewOf(link, mailboxes);
+    if (unfit === 'too-large' && mailboxes.view !== undefined) return unfit;
     if (!(await this.#upload())) return mailbox.status.failure ?? 'publishing';
     this.#checkWriter(signal);
     if (!this.#isLive(link)) return 'publishing';
@@ -410,6 +418,7 @@ export class GuestService implements Service {
     return viewOf({
       link,
       secret,
+      published: this.#mailboxes.get(link.id)?.view,
       read,
       catalogue,
       document,

@@ -25,6 +25,8 @@ export interface VisitOutcome {
   readonly hasNewAnswers: boolean;
   /** Another visit would do nothing until a mailbox changes. */
   readonly isDone: boolean;
+  /** A sheet's window moves on with time alone (GUEST22). */
+  readonly hasWindow: boolean;
 }
 
 const catalogueOf = ({ documents, spaceId }: SpaceRuntime) =>
@@ -38,7 +40,8 @@ export const inboxTokensOf = (runtime: SpaceRuntime): Uint8Array[] =>
 /** `runtime` has no links to peers, and has fetched `mailbox`, so it knows of any takeover that was uploaded. */
 export async function serveUnattended(runtime: SpaceRuntime, mailbox: MailboxService): Promise<VisitOutcome> {
   const { documents, platform, replica } = runtime;
-  if (replica.isReader || runtime.locks.isRemoved) return { hasNewAnswers: false, isDone: true };
+  if (replica.isReader || runtime.locks.isRemoved)
+    return { hasNewAnswers: false, isDone: true, hasWindow: false };
   const hasSheets = sheetsOf(catalogueOf(runtime), documents).list().length > 0;
   // In any other slot, the member would take the first seat from the tab that has it.
   const bookings =
@@ -60,6 +63,7 @@ export async function serveUnattended(runtime: SpaceRuntime, mailbox: MailboxSer
   return {
     hasNewAnswers: answers() !== before,
     isDone: isDecided && guests.isSettled && failure === undefined,
+    hasWindow: links.some(link => guests.shownBy(link)?.reach?.untilMs !== undefined),
   };
 }
 
@@ -68,7 +72,7 @@ function recordedDecisions({ driver, spaceId }: SpaceRuntime): Decisions {
   return { wish: name => record.wish(name), owners: resource => record.owners(resource, new Map()) };
 }
 
-/** Waits while the only voter works through the requests. False if it did not come to lead, one is still open, or its disk is behind. */
+/** Waits while the only voter works through the requests. False if it did not come to lead, one that it could decide is still open, or its disk is behind. */
 async function decideAlone(
   runtime: SpaceRuntime,
   bookings: BookingService,
@@ -80,10 +84,10 @@ async function decideAlone(
   const { voters, isChanging, isPaused } = group.view();
   if (voters.length !== 1 || voters[0]?.isSelf !== true || isChanging || isPaused) return true;
   if (!(await within(platform, blockedAfterMs, driver, () => group.view().decides))) return false;
-  const isAwaited = (): boolean => bookings.desk?.isAwaited(name => decisions.wish(name)) === true;
+  const hasWork = (): boolean => bookings.desk?.hasWork(name => decisions.wish(name)) === true;
   const advances = (ms: number, count = group.machine?.changedWishes.length): Promise<boolean> =>
     within(platform, ms, driver, () => group.machine?.changedWishes.length !== count);
-  while ((await advances(followUpMs)) || (isAwaited() && (await advances(blockedAfterMs)))) continue;
-  if (isAwaited()) return false;
+  while ((await advances(followUpMs)) || (hasWork() && (await advances(blockedAfterMs)))) continue;
+  if (hasWork()) return false;
   return group.hasStored(group.member?.status().lastIndex ?? 0) && runtime.replica.group === group;
 }

@@ -31,8 +31,6 @@ export interface Shown {
 /** Why a document cannot be shown to guests. */
 export type Unfit = 'too-large' | 'tally' | 'kind';
 
-export type PastSlots = 'with-past' | 'without-past';
-
 /** A page as it was when a member chose to publish it. */
 export interface PageCopy {
   readonly title: string;
@@ -65,28 +63,28 @@ export interface ViewSource {
   readonly directory: Directory;
   readonly decisions: Decisions;
   readonly curves: Curves;
+  /** What guests see now. */
+  readonly published: View | undefined;
   readonly read: View['read'];
   readonly bells: readonly string[];
   readonly nowMs: number;
 }
 
+/** The ways to show it, the most complete first. */
 function show(
-  { link, catalogue, document, page, directory, decisions, nowMs }: ViewSource,
-  past: PastSlots,
-): Shown | Unfit {
+  { link, catalogue, document, page, directory, decisions, published, nowMs }: ViewSource,
+  guests: readonly Guest[],
+): Iterable<Shown> | Unfit {
   const kind = catalogue.map('documents').map(link.documentId).get('kind');
-  if (kind === 'poll') return showPoll(document, directory, link.showsNames);
-  if (kind === 'bookings') return showSheet(document, link, directory, decisions, nowMs, past);
+  if (kind === 'poll') return showPoll(document, link, guests, directory, published);
+  if (kind === 'bookings') return showSheet(document, link, guests, directory, decisions, nowMs);
   if (page === undefined) return 'kind';
   if (JSON.stringify(page).length > guestLimits.pageLength) return 'too-large';
-  return { content: { kind: 'page', nodes: page.nodes, atMs: page.atMs }, receiptOf: () => ({}) };
+  return [{ content: { kind: 'page', nodes: page.nodes, atMs: page.atMs }, receiptOf: () => ({}) }];
 }
 
 /** The view of an unfit document says only that it is paused (GUEST13). */
-export function viewOf(
-  source: ViewSource,
-  past: PastSlots = 'with-past',
-): { readonly view: View; readonly unfit?: Unfit } {
+export function viewOf(source: ViewSource): { readonly view: View; readonly unfit?: Unfit } {
   const { link, secret, catalogue, document, page, curves, read, bells, nowMs } = source;
   const title = cleanTitle(page?.title ?? catalogue.map('documents').map(link.documentId).get('title'));
   const paused: View = {
@@ -101,26 +99,25 @@ export function viewOf(
     receipts: {},
     read,
   };
-  const shown = show(source, past);
-  if (typeof shown === 'string') return { view: paused, unfit: shown };
   // By id, since the order of arrival would tell whose each is.
-  const receipts = readGuests(document)
-    .sort((a, b) => (a.id < b.id ? -1 : 1))
-    .map((guest): [string, Receipt] => [
+  const guests = readGuests(document).sort((a, b) => (a.id < b.id ? -1 : 1));
+  const ways = show(source, guests);
+  if (typeof ways === 'string') return { view: paused, unfit: ways };
+  for (const shown of ways) {
+    const receipts = guests.map((guest): [string, Receipt] => [
       receiptKeyOf(guest.id),
       {
         revision: guest.revision,
         ...(guest.isRemoved ? { isRemoved: true } : shown.receiptOf(guest, title)),
       },
     ]);
-  if (shown.members) receipts.push([membersReceiptKey, shown.members]);
-  const view = {
-    ...paused,
-    ...withoutInvitations({ content: shown.content, receipts: Object.fromEntries(receipts) }),
-    ...(shown.content.kind === 'sheet' && bells.length > 0 && { bells }),
-  };
-  if (fits(view)) return { view };
-  return shown.content.kind === 'sheet' && past === 'with-past'
-    ? viewOf(source, 'without-past')
-    : { view: paused, unfit: 'too-large' };
+    if (shown.members) receipts.push([membersReceiptKey, shown.members]);
+    const view = {
+      ...paused,
+      ...withoutInvitations({ content: shown.content, receipts: Object.fromEntries(receipts) }),
+      ...(shown.content.kind === 'sheet' && bells.length > 0 && { bells }),
+    };
+    if (fits(view)) return { view };
+  }
+  return { view: paused, unfit: 'too-large' };
 }

@@ -3,6 +3,7 @@ import { aesGcm } from '../../space/web/aes-gcm.ts';
 import { requestOf } from '../../space/web/mailbox-http.ts';
 import { nobleCurves } from '../../sync/locks/noble-curves.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { showAtField, watchLengthLimits } from '../../ui/length-limit.ts';
 import { GuestClient, type GuestPorts } from '../client.ts';
 import { decodeFragment } from '../keys.ts';
 import type { Host } from '../parts.ts';
@@ -56,9 +57,17 @@ function start(root: HTMLElement): void {
   }
   const randomBytes = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length));
   const client = new GuestClient(
-    { curves: nobleCurves, cipher: aesGcm, randomBytes, ...pageHost(), storage: pageStorage() },
+    {
+      curves: nobleCurves,
+      cipher: aesGcm,
+      randomBytes,
+      ...pageHost(),
+      storage: pageStorage(),
+      wallMs: Date.now,
+    },
     link,
   );
+  watchLengthLimits(document, (field, most) => showAtField(field, words().tooLong(most)));
   let timer: number | undefined;
   const pollIn = (ms: number): void => {
     clearTimeout(timer);

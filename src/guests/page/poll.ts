@@ -30,7 +30,7 @@ export function pollNewsOf(view: View, { items }: PollContent, receipt: Receipt 
 
 /** `hasAnswered`: dates without a reply are pointed out. Without `changed` nothing can be chosen. */
 export function pollOf(
-  { items, choice, people }: PollContent,
+  { items, choice, people, reach }: PollContent,
   replies: Replies,
   hasAnswered: boolean,
   changed: ((replies: Replies) => void) | undefined,
@@ -70,29 +70,30 @@ export function pollOf(
   const toggleNone = (): void =>
     changed?.(isNone ? {} : Object.fromEntries(items.map(({ id }) => [id, 'n'])));
   return html`<ul class="items">
-    ${items.map(
-      (item, at) =>
-        html`<li>
-          ${
-            choice === 'dates'
-              ? html`<fieldset>
-                  <legend dir="auto">${titleOf(item)}</legend>
-                  <div class="options">
-                    ${(['y', 'm', 'n'] as const).map(reply => option(item.id, reply, words().replies[reply]))}
-                  </div>
-                </fieldset>`
-              : option(item.id, 'y', titleOf(item))
-          }
-          ${item.isChosen && html`<p class="safe"><strong>${words().chosen}</strong></p>`}
-          ${choice === 'dates' && hasAnswered && changed && !replies[item.id] ? html`<p class="waiting"><strong>${words().unanswered}</strong></p>` : nothing}
-          ${total(at, 'y', item.yes)} ${item.maybe > 0 ? total(at, 'm', item.maybe) : nothing}
-        </li>`,
-    )}
-    <li>
-      <label class="option">
-        <input type="checkbox" .checked=${live(isNone)} ?disabled=${!changed} @change=${toggleNone} />
-        ${words().none}
-      </label>
-    </li>
-  </ul>`;
+      ${items.map(
+        (item, at) =>
+          html`<li>
+            ${
+              choice === 'dates'
+                ? html`<fieldset>
+                    <legend dir="auto">${titleOf(item)}</legend>
+                    <div class="options">
+                      ${(['y', 'm', 'n'] as const).map(reply => option(item.id, reply, words().replies[reply]))}
+                    </div>
+                  </fieldset>`
+                : option(item.id, 'y', titleOf(item))
+            }
+            ${item.isChosen && html`<p class="safe"><strong>${words().chosen}</strong></p>`}
+            ${choice === 'dates' && hasAnswered && changed && !replies[item.id] ? html`<p class="waiting"><strong>${words().unanswered}</strong></p>` : nothing}
+            ${total(at, 'y', item.yes)} ${item.maybe > 0 ? total(at, 'm', item.maybe) : nothing}
+          </li>`,
+      )}
+      <li>
+        <label class="option">
+          <input type="checkbox" .checked=${live(isNone)} ?disabled=${!changed} @change=${toggleNone} />
+          ${words().none}
+        </label>
+      </li>
+    </ul>
+    ${reach && html`<p class="quiet">${words().notShown(reach.more)}</p>`}`;
 }

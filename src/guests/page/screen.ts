@@ -176,9 +176,12 @@ export class GuestScreen {
     const isClosed = content.isClosed === true;
     const isLeftOut = isFull && (receipt === undefined || receipt.isRemoved === true);
     const mayAnswer = !isClosed && !isLeftOut;
+    const limit = client.person.isOutOfChanges
+      ? words().outOfChanges
+      : client.exhausted && words().exhausted[client.exhausted];
     const replies = this.#draft?.replies ?? client.answer.replies;
     const isRenamed = client.delivery !== 'none' && this.#name !== client.answer.name;
-    const maySubmit = mayAnswer && (content.kind === 'poll' || isRenamed);
+    const maySubmit = mayAnswer && !client.person.isOutOfChanges && (content.kind === 'poll' || isRenamed);
     const submit = (event: Event): void => {
       event.preventDefault();
       if (content.kind === 'poll' && !content.items.some(({ id }) => id in replies)) {
@@ -214,18 +217,19 @@ export class GuestScreen {
                 >
               </p>`
         }
+        ${mayAnswer && limit ? html`<p><strong>${limit}</strong></p>` : nothing}
         ${
           content.kind === 'poll'
             ? pollOf(
                 content,
                 replies,
                 client.delivery === 'received',
-                mayAnswer ? next => this.#edit({ replies: next }) : undefined,
+                mayAnswer && !limit ? next => this.#edit({ replies: next }) : undefined,
               )
             : sheetOf(
                 content,
                 client,
-                mayAnswer ? (slot, place) => void this.#book(content, slot, place) : undefined,
+                mayAnswer && !limit ? (slot, place) => void this.#book(content, slot, place) : undefined,
               )
         }
         <div class="bar">

@@ -7,6 +7,8 @@ import type { SheetContent, Slot } from '../view.ts';
 import { dayOf, hoursOf, titleOf } from './dates.ts';
 import { isComing, isFor } from './slots.ts';
 import { words, shownName } from './words.ts';
+import { formatDate } from '../../ui/format.ts';
+import { wholeDay } from '../../ui/wall-dates.ts';
 import { pageLanguage } from '../../ui/language.ts';
 
 type Book = (slot: Slot, place: number) => void;
@@ -127,13 +129,14 @@ function rowOf(offer: Offer): TemplateResult {
 
 /** Without `book` nothing can be requested. */
 export function sheetOf(
-  { items, limit }: SheetContent,
+  { items, limit, reach }: SheetContent,
   client: GuestClient,
   book: Book | undefined,
 ): TemplateResult {
-  const slots = items.filter(isComing);
+  const coming = items.filter(isComing);
+  const slots = coming.filter(({ isOutside }) => !isOutside);
   const standing = client.requests.filter(stands);
-  const isAtLimit = standing.filter(one => slots.some(slot => isFor(one, slot))).length >= limit;
+  const isAtLimit = standing.filter(one => coming.some(slot => isFor(one, slot))).length >= limit;
   const offers = slots.map((slot): Offer => {
     const { free, places } = slot;
     const own = standing.filter(one => isFor(one, slot));
@@ -159,6 +162,7 @@ export function sheetOf(
   const isRow = ({ slot }: Offer): boolean => slot.when === undefined || slot.takenSeats !== undefined;
   const rows = offers.filter(isRow);
   return html`${isAtLimit && book ? html`<p>${words().limit(limit)}</p>` : nothing}
+  ${reach && html`<p class="quiet">${reach.untilMs === undefined ? words().notShown(reach.more) : words().window(formatDate(reach.untilMs, wholeDay))}</p>`}
   ${slots.length === 0 ? html`<p>${words().nothing}</p>` : nothing}
   ${
     rows.length === 0

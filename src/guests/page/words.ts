@@ -1,4 +1,6 @@
 /** What the guests' page says. Its catalogue holds only `guestPage.*` and `format.*`. */
+import { numberOf } from '../../ui/format.ts';
+import { guestLimits } from '../limits.ts';
 import { t } from '../../ui/messages.ts';
 
 const translate = () => ({
@@ -35,8 +37,42 @@ const translate = () => ({
     'The organisers see your name. This link doesn’t show it to others.',
   ),
   closed: t('guestPage.closed', 'This poll is closed.'),
-  full: t('guestPage.full', 'No more guests can answer. Please tell the organiser.'),
-  tooMany: t('guestPage.tooMany', 'Your answer can’t be changed any more. Please tell the organiser.'),
+  full: t('guestPage.full', 'No more guests can answer: the limit is {most}. Please tell the organiser.', {
+    most: numberOf(guestLimits.guests),
+  }),
+  tooMany: t(
+    'guestPage.tooMany',
+    'That doesn’t fit into your answer. Try again once an organiser has been online.',
+  ),
+  outOfChanges: t(
+    'guestPage.outOfChanges',
+    'You have changed your answer {most} times, which is the limit. You can still cancel. For anything new, choose “Answer for someone else”.',
+    { most: numberOf(guestLimits.revisions) },
+  ),
+  exhausted: {
+    requests: t(
+      'guestPage.exhausted.requests',
+      'This sheet has had its {most} requests. You can still cancel. Ask the organiser for a new sheet.',
+      { most: numberOf(guestLimits.requests) },
+    ),
+    requestsOpen: t(
+      'guestPage.exhausted.requestsOpen',
+      'This sheet has {most} coming bookings, which is the limit. You can still cancel. Try again when some are over.',
+      { most: numberOf(guestLimits.requestsOpen) },
+    ),
+  },
+  window: (day: string): string =>
+    t('guestPage.window', 'You can book up to {day}. Later times open as earlier ones pass.', { day }),
+  notShown: (count: number): string =>
+    t('guestPage.notShown', 'Entries that don’t fit on this page: {count}. Ask the organiser about them.', {
+      count: numberOf(count),
+    }),
+  tooLong: (most: number): string =>
+    t(
+      'guestPage.tooLong',
+      'This field takes {most} characters, and the rest was left out. Shorten the text.',
+      { most: numberOf(most) },
+    ),
   replies: {
     y: t('guestPage.replies.y', 'Yes'),
     m: t('guestPage.replies.m', 'If need be'),
@@ -54,7 +90,11 @@ const translate = () => ({
   free: (free: number, places: number): string =>
     t('guestPage.free', '{free} of {places} free', { free, places }),
   limit: (count: number): string =>
-    t('guestPage.limit', 'You have reached the limit of {count} per person.', { count }),
+    t(
+      'guestPage.limit',
+      'You have reached the limit of {count} per person. Cancel a booking to make another.',
+      { count },
+    ),
   nothing: t('guestPage.nothing', 'There is nothing to book at the moment.'),
   moved: t('guestPage.moved', 'The time has changed since you asked.'),
   gone: t('guestPage.gone', 'Something that you asked for is no longer offered.'),

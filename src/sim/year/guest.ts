@@ -18,12 +18,21 @@ export async function openAsGuest(
   world: VirtualWorld,
   fragment: string,
   storage = new Map<string, string>(),
+  clockOffsetMs = 0,
 ): Promise<GuestClient> {
   const link = decodeFragment(fragment);
   assert(link !== undefined, 'a guest link is well formed');
   const { randomBytes } = world.system;
+  const wallMs = (): number => world.system.clock.wallMs() + clockOffsetMs;
   const client = new GuestClient(
-    { ...ciphers, cipher, randomBytes, storage, host: request => world.host.request(request, 'guests') },
+    {
+      ...ciphers,
+      cipher,
+      randomBytes,
+      storage,
+      wallMs,
+      host: request => world.host.request(request, 'guests'),
+    },
     link,
   );
   await client.refresh();

@@ -2,7 +2,8 @@
 import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 import { storeDraft } from '../../../ui/drafts.ts';
 import { mayBeDates } from '../dates/dates.ts';
-import { askSlots } from './add-slots.ts';
+import { tell } from '../../../ui/tell.ts';
+import { askSlots, slotRefusal } from './add-slots.ts';
 import { takesLists } from '../takes-lists.ts';
 import { draftField, submitDraft } from '../../../ui/field.ts';
 import type { Editing } from '../editing.ts';
@@ -44,7 +45,9 @@ export function addForm(
       const places = kind === 'slot' ? 1 : Number(new FormData(form).get('places') ?? 1);
       const field = form.querySelector('textarea');
       const text = field?.value.trim() ?? '';
-      if (kind !== 'seats' && mayBeDates([text])) void addSentence(text, places);
+      const refusal = slotRefusal(editing.session);
+      if (refusal !== undefined) tell(host, 'remark-made', refusal);
+      else if (kind !== 'seats' && mayBeDates([text])) void addSentence(text, places);
       else submitDraft(field, title => add(title, places));
     }}
   >

@@ -14,6 +14,14 @@ import type { DatesInput } from '../dates/ws-dates.ts';
 const usedIn = (session: SpaceSession): number =>
   resourcesUsed(readCatalogue(session.catalogue.document, session.firstPage), session);
 
+const noRoomFor = (used: number): string => words.room.over(resourcesMax, Math.max(0, resourcesMax - used));
+
+/** Why the space cannot take one more slot, which would compete with the earlier ones for the group's room. */
+export function slotRefusal(session: SpaceSession): string | undefined {
+  const used = usedIn(session);
+  return fitOf(used, 1, 1) === 'over' ? noRoomFor(used) : undefined;
+}
+
 /** One undo step. Dates that the sheet has already are left out. */
 export function addSlots(editing: Editing, dates: readonly Dated[], places: number): Promise<void> {
   const { session, values, documentId } = editing;
@@ -36,12 +44,10 @@ export async function askSlots(
     ...input,
     existing: readBookings(editing.values.document, editing.documentId).bookables,
     places: { usual, max: placesMax },
+    refusal: (count, places) =>
+      count > 0 && fitOf(used, count, places) === 'over' ? noRoomFor(used) : undefined,
     warning: (count, places) =>
-      ({
-        plain: undefined,
-        pooled: words.room.pooled(resourcesMax),
-        over: words.room.over(resourcesMax, Math.max(0, resourcesMax - used)),
-      })[fitOf(used, count, places)],
+      fitOf(used, count, places) === 'pooled' ? words.room.pooled(resourcesMax) : undefined,
   });
   if (typeof answer !== 'object') return answer;
   await addSlots(editing, answer.dates, answer.places);

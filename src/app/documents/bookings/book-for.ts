@@ -1,7 +1,9 @@
-/** *Book for someone…*, for a person who has phoned, and cancelling that again. */
+/** *Book for someone…*, for a person who has phoned, and cancelling any guest's booking. */
 import { html, nothing } from 'lit';
-import { guestOf } from '../../../guests/members/guest-requests.ts';
+import { isGuestId } from '../../../base/ids.ts';
+import { deviceOf, type Wish } from '../../../bookings/booking-sheet.ts';
 import { bookFor, cancelFor } from '../../../guests/members/on-behalf.ts';
+import { plainName } from '../../../guests/members/records.ts';
 import { ask, askFor } from '../../../ui/ask.ts';
 import { tell } from '../../../ui/tell.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
@@ -56,23 +58,49 @@ async function bookForSomeone(
   editing.apply(booking);
 }
 
-export function forSomeoneItems(host: HTMLElement, editing: Editing, line: Line, wishes: Wishes): MenuItem[] {
-  const { bookable, owners } = line;
-  const { session, values } = editing;
-  const cancel = async (wish: string, name: string): Promise<void> => {
-    if (await ask({ ...words.forSomeone.cancelQuestion(name), text: shownTitle(bookable) }))
-      values.transact(document => cancelFor(document, wish));
+export const bookForItem = (host: HTMLElement, editing: Editing, line: Line): MenuItem => ({
+  label: words.forSomeone.menu,
+  disabled: !line.hasRoom || line.owners.length >= line.bookable.places,
+  run: () => void bookForSomeone(host, editing, line),
+});
+
+export const isGuestWish = (wish: string): boolean => isGuestId(deviceOf(wish) ?? '');
+
+/** *Cancel for them…*, for an organiser and for whoever may release a booking. With several guests, it asks for whom. */
+export function cancelForItems(
+  { session, values }: Editing,
+  { bookable, owners }: Line,
+  wishes: Wishes,
+  isOrganising: boolean,
+): MenuItem[] {
+  const mayCancel = ({ name }: Wish): boolean =>
+    isOrganising || owners.some(owner => owner.name === name && owner.isReleasable);
+  const open = wishes
+    .for(bookable)
+    .filter(wish => isGuestId(wish.deviceId) && isOpen(wish, session.group) && mayCancel(wish));
+  const [first] = open;
+  if (first === undefined) return [];
+  const guestOf = ({ deviceId, who }: Wish): string => plainName(deviceId, who);
+  const option = (wish: Wish) => {
+    const seat = bookable.kind === 'seats' ? `${words.forSomeone.seat} ${String(wish.place)}: ` : '';
+    return html`<option value=${wish.name}>${seat}${guestOf(wish)}</option>`;
   };
-  return [
-    {
-      label: words.forSomeone.menu,
-      disabled: !line.hasRoom || owners.length >= bookable.places,
-      run: () => void bookForSomeone(host, editing, line),
-    },
-    ...wishes.for(bookable).flatMap(wish => {
-      const guest = isOpen(wish, session.group) ? guestOf(values.document, wish.name) : undefined;
-      if (guest?.enteredBy === undefined) return [];
-      return { label: words.forSomeone.cancel(guest.name), run: () => void cancel(wish.name, guest.name) };
-    }),
-  ];
+  const choose = async (): Promise<string | undefined> => {
+    const question = { ...words.forSomeone.cancelQuestion(guestOf(first)), text: shownTitle(bookable) };
+    if (open.length === 1) return (await ask(question)) ? first.name : undefined;
+    const form = await askFor(
+      { ...question, title: words.forSomeone.cancelWhose },
+      html`<label class="whole"
+        >${words.forSomeone.guest}<select name="wish">
+          ${open.map(option)}
+        </select></label
+      >`,
+    );
+    return form?.get('wish') as string | undefined;
+  };
+  const cancel = async (): Promise<void> => {
+    const wish = await choose();
+    if (wish !== undefined) values.transact(document => cancelFor(document, wish));
+  };
+  return [{ label: words.forSomeone.cancel, run: () => void cancel() }];
 }

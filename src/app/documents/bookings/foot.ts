@@ -6,13 +6,13 @@ import { decidingWords, wouldCopyHelp, type DecidingWords } from '../../../ui/bo
 import { askFor } from '../../../ui/ask.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { words as confirmerWords } from '../../people/confirmer-words.ts';
-import { nameOfDevice } from '../../people/device-name.ts';
 import { needsLink } from '../../session/devices.ts';
 import { settingsHref } from '../../session/route.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { Editing } from '../editing.ts';
 import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
 import { calendarItems } from './calendar.ts';
+import { nameOfConfirmer, ownDeviceWords } from './confirming-device.ts';
 import type { Wishes } from './line.ts';
 import { listItems } from './lists.ts';
 import { offlineSignUpItem } from './offline-sign-up.ts';
@@ -34,7 +34,7 @@ export function founderName(session: SpaceSession): string | undefined {
   if (session.group.view()?.state !== 'none') return undefined;
   const state = session.lockState();
   if (state === undefined) session.locks().catch(() => undefined);
-  return state?.founder && nameOfDevice(session, state.founder);
+  return state?.founder && nameOfConfirmer(session, state.founder);
 }
 
 /** `isUrgent`: it changes what a click does, so it stands above the sheet. */
@@ -43,8 +43,10 @@ export function decidingOf(session: SpaceSession): DecidingWords & { readonly is
   const view = group.view();
   if (group.isRestored && view?.state === 'none')
     return { tone: 'calm', ...takeOverWords.restored, isUrgent: true };
-  const nameOf = (deviceId: DeviceId) => nameOfDevice(session, deviceId);
-  const said = decidingWords(view, nameOf, deviceId => needsLink(session, deviceId), founderName(session));
+  const nameOf = (deviceId: DeviceId) => nameOfConfirmer(session, deviceId);
+  const said =
+    ownDeviceWords(session) ??
+    decidingWords(view, nameOf, deviceId => needsLink(session, deviceId), founderName(session));
   const isUrgent = said.tone === 'waiting';
   const isOffline = isUrgent && view?.isPaused !== true && session.status().pill.type === 'offline';
   return { ...said, ...(isOffline && words.offline), isUrgent };

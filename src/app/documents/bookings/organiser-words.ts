@@ -10,7 +10,9 @@ export const words = {
       yes: t('bookings.forSomeone.question.yes', 'Book'),
     },
     seat: t('bookings.forSomeone.seat', 'Seat'),
-    cancel: (name: string): string => t('bookings.forSomeone.cancel', 'Cancel for {name}…', { name }),
+    cancel: t('bookings.forSomeone.cancel', 'Cancel for them…'),
+    cancelWhose: t('bookings.forSomeone.cancelWhose', 'Cancel a guest’s booking?'),
+    guest: t('bookings.forSomeone.guest', 'Guest'),
     cancelQuestion: (name: string) => ({
       title: t('bookings.forSomeone.cancelQuestion.title', 'Cancel the booking for {name}?', { name }),
       no: t('bookings.forSomeone.cancelQuestion.no', 'Keep it'),

@@ -40,7 +40,7 @@ export const words = {
     over: (most: number, left: number): string =>
       t(
         'bookings.room.over',
-        'A space can book {most} different things in its life, and this one has room for {left} more. Past that, slots can’t be booked. Add fewer, or start another space.',
+        'A space can book {most} different things in its life, and this one has room for {left} more, so this can’t be added. Add fewer, delete unbooked slots, or start another space.',
         { most: numberOf(most), left },
       ),
   },
@@ -315,6 +315,22 @@ export const words = {
       'bookings.confirmers.handOverHelp',
       'This is safe. It happens when you are next online together.',
     ),
+    ownDevice: {
+      online: (device: string): string =>
+        t('bookings.confirmers.ownDevice.online', 'Your other device ({device}) confirms bookings.', {
+          device,
+        }),
+      offline: (device: string): string =>
+        t(
+          'bookings.confirmers.ownDevice.offline',
+          'Your other device ({device}) confirms bookings. It is offline, so new bookings wait.',
+          { device },
+        ),
+      move: t(
+        'bookings.confirmers.ownDevice.move',
+        'To move confirming here safely, keep this space open on both devices, and in the foreground only on this one. It then moves by itself, unless you use the other far more.',
+      ),
+    },
     cannotWait: t('bookings.confirmers.cannotWait', 'Can’t wait?'),
   },
   forecast: {

@@ -15,7 +15,7 @@ import { Agenda, titleOf } from './agenda.ts';
 import { isPast, partiesOf, isOpen } from '../../../workspace/model/sheet.ts';
 import { agendaStyles } from './agenda.styles.ts';
 import { allowanceOf } from '../../../workspace/model/allowance.ts';
-import { forSomeoneItems } from './book-for.ts';
+import { bookForItem, cancelForItems, isGuestWish } from './book-for.ts';
 import { decidingLine, decidingOf, footOf, optionsOf, founderName, waitingOffers } from './foot.ts';
 import { noPlaceList, refusedGuests, type Miss } from './no-place.ts';
 import { holdersOf, joinButton, joinItems, waitersOf, type Standing } from './people-of-line.ts';
@@ -56,7 +56,6 @@ import { words } from './words.ts';
 import { styles } from './ws-bookings.styles.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { Directory } from '../../../workspace/model/people.ts';
-import { nameOfDevice } from '../../people/device-name.ts';
 import { recordAgreed } from '../../../workspace/model/agreed.ts';
 import { tracesOf } from '../rename-traces.ts';
 import { DocumentScreen } from '../document-screen.ts';
@@ -65,6 +64,7 @@ import { items, sheetOf } from './items.ts';
 import '../../people/ws-avatar.ts';
 import '../../../ui/ws-menu.ts';
 import { editItems, takeCalendars } from '../dates/dates.ts';
+import { nameOfConfirmer } from './confirming-device.ts';
 import { holdersOfTickets, releaseItems } from './offline-sign-up.ts';
 import { placesOf } from './places.ts';
 import { askSlots } from './add-slots.ts';
@@ -214,7 +214,7 @@ export class WsBookings extends DocumentScreen {
   #menu(line: Line, standing: Standing, hasRoom: boolean): TemplateResult {
     const { bookable, owners } = line;
     const { kind, places } = bookable;
-    const releasable = owners.filter(({ isReleasable }) => isReleasable);
+    const releasable = owners.filter(({ name, isReleasable }) => isReleasable && !isGuestWish(name));
     const entries = () => [
       // Of numbered places any that is free; which, is said when it is held.
       {
@@ -223,7 +223,8 @@ export class WsBookings extends DocumentScreen {
         run: () => this.#wish(bookable, kind === 'slot' ? 1 : 0, true),
       },
       ...joinItems(this.editing, line, standing),
-      ...(this.isOrganising ? forSomeoneItems(this, this.editing, line, this.#wishes) : []),
+      ...(this.isOrganising ? [bookForItem(this, this.editing, line)] : []),
+      ...cancelForItems(this.editing, line, this.#wishes, this.isOrganising),
       ...(kind === 'slot' || places >= placesMax || !this.isOrganising
         ? []
         : [
@@ -375,7 +376,7 @@ export class WsBookings extends DocumentScreen {
     );
     const awaited = awaitedOf(
       view,
-      deviceId => nameOfDevice(this.session, deviceId),
+      deviceId => nameOfConfirmer(this.session, deviceId),
       founderName(this.session),
     );
     const { limit, left, over, waiting } = allowanceOf(document, documentId, this.#sheet, group, this.viewer);

@@ -21,6 +21,7 @@ const dayMs = 86_400_000;
 export function datesOf(form: Form, choices: Choices): Dated[] {
   const { label, minutes } = form;
   if (!Number.isInteger(minutes) || minutes < 0 || minutes > 1440) throw new DateError(words.errors.length);
+  if (minutes > 0 && form.from === '') throw new DateError(words.errors.lengthWithoutTime);
   const names = choices.hasNames ? namesIn(label) : [label];
   const spans = spansOf(form, choices);
   if (spans.length * names.length > datesMax) throw new DateError(words.errors.tooMany(datesMax));
@@ -38,8 +39,9 @@ function spansOf(form: Form, { repeats, picked, joinsDays }: Choices): ReturnTyp
     else runs.push([day, day]);
   }
   if (runs.length === 0) throw new DateError(words.errors.pick);
+  // A length divides each day. Without one, a run of days is one span.
   return runs.flatMap(([firstDay, lastDay]) =>
-    firstDay === lastDay
+    firstDay === lastDay || form.minutes > 0
       ? expandSeries({ ...form, firstDay, lastDay, repeat: 'weekly', weekdays: [] })
       : spanOver(firstDay, lastDay, form),
   );

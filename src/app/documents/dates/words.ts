@@ -117,6 +117,10 @@ export const words = {
     taken: (title: string): string => t('dates.edit.taken', '“{title}” is already there.', { title }),
   },
   errors: {
+    lengthWithoutTime: t(
+      'dates.errors.lengthWithoutTime',
+      'Enter a time under From, or leave the length empty.',
+    ),
     length: t('dates.errors.length', 'The length must be a whole number of minutes, from 1 to 1,440.'),
     noDay: t('dates.errors.noDay', 'Choose the first and the last day.'),
     backwards: t('dates.errors.backwards', 'The last day is before the first.'),

@@ -38,6 +38,8 @@ export interface DatesRequest extends DatesInput {
   readonly existing?: readonly { readonly when?: Dated | undefined }[];
   /** Days are tapped in a month. */
   readonly hasMonth?: boolean;
+  /** Why so many cannot be added. */
+  readonly refusal?: (count: number, places: number) => string | undefined;
   readonly warning?: (count: number, places: number) => string | undefined;
 }
 /** `text`: the lines are no dates, or the person wants them as they are. Undefined: cancelled. */
@@ -125,6 +127,8 @@ class WsDates extends LitElement {
     );
     const known = new Set(this.request.existing?.map(({ when }) => when && identityOf(when)));
     const dates = wanted.filter(one => !known.has(identityOf(one)) && known.add(identityOf(one)));
+    const refusal = this.request.refusal?.(dates.length, this.form.places);
+    if (refusal !== undefined) return refusal;
     const past = dates.filter(({ endMs }) => endMs < Date.now() - dayMs).length;
     const existing = this.request.existing?.flatMap(({ when }) => when ?? []) ?? [];
     // Only slots have places. The dates of a poll may overlap.

@@ -52,9 +52,9 @@ export async function addSlotItems(
     progress?.(singles.length);
     return [...remarks, sheetWords.room.pooled(resourcesMax)];
   }
+  if (slots.length > 0 && used + slots.length > resourcesMax)
+    return [...remarks, sheetWords.room.over(resourcesMax, Math.max(0, resourcesMax - used))];
   await addAll(values, slots, addBookable, progress);
-  if (used + slots.length > resourcesMax)
-    remarks.push(sheetWords.room.over(resourcesMax, Math.max(0, resourcesMax - used)));
   return remarks;
 }
 

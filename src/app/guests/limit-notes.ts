@@ -1,0 +1,26 @@
+/** What an organiser reads about the limits that a link's document has reached (GUEST13). */
+import type { GuestLink } from '../../guests/members/links.ts';
+import { hasRoom } from '../../guests/members/records.ts';
+import type { GuestService } from '../../guests/members/service.ts';
+import type { PollContent, SheetContent } from '../../guests/view.ts';
+import { formatDate } from '../../ui/format.ts';
+import { wholeDay } from '../../ui/wall-dates.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { words } from './words.ts';
+
+function reachNote({ reach, items }: PollContent | SheetContent): string | undefined {
+  if (reach === undefined) return undefined;
+  if (reach.untilMs !== undefined) return words.window(formatDate(reach.untilMs, wholeDay));
+  return words.leftOut(reach.more, items.filter(item => !('isOutside' in item)).length);
+}
+
+export function limitNotes(session: SpaceSession, service: GuestService, link: GuestLink): string {
+  const shown = service.shownBy(link);
+  const notes = [
+    !hasRoom(session.valuesOf(link.documentId).document) && words.full,
+    shown && reachNote(shown),
+    shown?.lacksNames && words.namesLeftOut,
+    shown?.kind === 'sheet' && shown.exhausted && words.exhausted[shown.exhausted],
+  ];
+  return notes.filter(Boolean).join(' ');
+}

@@ -1,0 +1,75 @@
+/**
+ * Which slots and requests of a sheet go into a view, which has 48 KiB for a whole season (GUEST22). It is pure.
+ *
+ * The publisher's clock places the window, and may be wrong. So it never decides alone that a booking is over.
+ */
+import { byTime } from '../../base/time-span.ts';
+import type { Bookable } from '../../bookings/booking-sheet.ts';
+import { isPast } from '../../workspace/model/sheet.ts';
+import { guestLimits } from '../limits.ts';
+import type { Reach } from '../view.ts';
+import type { Guest } from './records.ts';
+
+/** How much of a sheet a view shows. */
+export interface Extent {
+  /** How many coming slots are offered. */
+  readonly slots: number;
+  /** Past slots fill the window up, and receipts keep a guest's last bookings. */
+  readonly hasPast: boolean;
+  readonly hasNames: boolean;
+}
+
+/** From the most to the least. A view has the first that fits. */
+export function extents(): Extent[] {
+  const sizes = [1, 2, 4, 8].map(divisor => Math.ceil(guestLimits.slots / divisor));
+  return [
+    { slots: guestLimits.slots, hasPast: true, hasNames: true },
+    ...sizes.map(slots => ({ slots, hasPast: false, hasNames: true })),
+    ...[...sizes, 0].map(slots => ({ slots, hasPast: false, hasNames: false })),
+  ];
+}
+
+export interface SlotWindow {
+  readonly offered: ReadonlySet<Bookable>;
+  /** Undefined if every coming slot is offered. */
+  readonly reach: Reach | undefined;
+}
+
+/** `slots` are in the order of time. Those without a time never pass, so they cannot take more than half from the others. */
+export function windowOf(slots: readonly Bookable[], extent: Extent, nowMs: number): SlotWindow {
+  const undated = slots.filter(({ when }) => when === undefined);
+  const dated = slots.filter(slot => slot.when !== undefined && !isPast(slot, nowMs));
+  const half = Math.floor(extent.slots / 2);
+  const coming = [...undated.slice(0, half), ...dated, ...undated.slice(half)];
+  // Each guest's page hides what is over by its own clock (GUEST17).
+  const past = extent.hasPast ? slots.filter(slot => isPast(slot, nowMs)).reverse() : [];
+  const later = coming.slice(extent.slots);
+  const untilMs = later[0]?.when && coming[extent.slots - 1]?.when?.startMs;
+  return {
+    offered: new Set([...coming, ...past].slice(0, extent.slots)),
+    reach: later.length === 0 ? undefined : { more: later.length, untilMs },
+  };
+}
+
+/**
+ * Returns a function that picks, of the slots of a guest's requests, those that their receipt may leave out. The next
+ * answer repeats a receipt, and needs room for new requests. A slot must be over by a guest's clock too.
+ */
+export function expiryFinder(
+  guests: readonly Guest[],
+  { hasPast }: Extent,
+  nowMs: number,
+): (guest: Guest, slots: readonly Bookable[]) => Bookable[] {
+  const clocks = guests.flatMap(({ atMs }) => atMs ?? []);
+  const latestMs = clocks.length === 0 ? undefined : Math.max(...clocks);
+  return (guest, slots) => {
+    // Pages up to 1.3 send no time, and cannot repeat more than `requestsPerGuest`. They get room for one.
+    const recent = guest.atMs === undefined ? guestLimits.requestsPerGuest - 1 : guestLimits.requestsRecent;
+    const excess = hasPast ? Math.max(0, slots.length - recent) : slots.length;
+    const witnessMs = (hasPast ? guest.atMs : latestMs) ?? nowMs;
+    return slots
+      .filter(slot => isPast(slot, Math.min(nowMs, witnessMs)))
+      .sort(byTime)
+      .slice(0, excess);
+  };
+}

@@ -1,0 +1,8 @@
+/** What a field says when text does not fit into it. */
+import { numberOf } from './format.ts';
+import { t } from './messages.ts';
+
+export const tooLongWords = (most: number): string =>
+  t('field.tooLong', 'This field takes {most} characters, and the rest was left out. Shorten the text.', {
+    most: numberOf(most),
+  });

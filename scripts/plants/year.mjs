@@ -208,6 +208,24 @@ export const yearPlants = [
     ['this.#replacesRemoved() ?', 'false ?'],
   ),
   plant(
+    'window-hides-bookings',
+    0,
+    'a view lists no slot outside its window',
+    'src/guests/members/sheet.ts',
+    ['offered.has(slot) || asked.has(slot)', 'offered.has(slot)'],
+  ),
+  plant(
+    'one-clock-expires',
+    0,
+    'a member’s clock alone says that a booking is over',
+    'src/guests/members/sheet-window.ts',
+    ['Math.min(nowMs, witnessMs)', 'nowMs'],
+  ),
+  plant('release-ignored', 0, 'released tickets stay with their device', 'src/bookings/places-alike.ts', [
+    '(released.has(name) || removed',
+    '(false || removed',
+  ]),
+  plant(
     'no-lineage',
     12,
     'an absent member ignores the offer of somebody who joined later',

@@ -1,5 +1,7 @@
 /** Programs book in virtual time, on a line with round trips of 0.6 s. */
 import { expect, test } from 'vitest';
+import type { DocumentId } from '../base/ids.ts';
+import { closingKey, closingValue } from '../bookings/sign-up.ts';
 import { withPrograms } from '../sim/year/programs.ts';
 
 const roundTripMs = 600;
@@ -36,4 +38,17 @@ test('[BOOK1] a clock that is behind does not put a request before one that its 
       world.skippedMs -= 86_400_000;
     }
     for (const sheet of sheets) expect(sheet.toJSON().slots[0]?.bookings.map(({ id }) => id)).toEqual(ids);
+  }));
+
+test('[BOOK6] a snapshot says that sign-up is closed, and a request fails with `past`', () =>
+  withPrograms(roundTripMs, async open => {
+    const { space, workspace } = await open('Ana');
+    const sheet = workspace.create('bookings', 'Club');
+    sheet.addSlot('Court');
+    expect(sheet.toJSON()).not.toHaveProperty('closed');
+    space.internals.runtime.documents
+      .valuesOf(sheet.id as DocumentId)
+      .transact(document => document.root.set(closingKey, closingValue(document, 1)));
+    expect(sheet.toJSON().closed).toBe(true);
+    await expect(sheet.request('Court')).rejects.toMatchObject({ reason: 'past' });
   }));

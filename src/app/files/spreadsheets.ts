@@ -15,12 +15,14 @@ const nameMax = 31;
 const unitsMax = 32_767;
 const widthMax = 60;
 
+/** In English, like the headings of an export. */
+const cutMark = ' [Cut: a cell holds 32,767 characters. The CSV export has all of it.]';
+
 /** In a workbook `_x0041_` is an A. */
-const asText = (text: string): string =>
-  text
-    .slice(0, unitsMax)
-    .replace(/_(?=x[\da-f]{4}_)/gi, '_x005F_')
-    .slice(0, unitsMax);
+function asText(text: string): string {
+  const escaped = text.slice(0, unitsMax + 1).replace(/_(?=x[\da-f]{4}_)/gi, '_x005F_');
+  return escaped.length <= unitsMax ? escaped : escaped.slice(0, unitsMax - cutMark.length) + cutMark;
+}
 
 /** A workbook has no time zones: people read the time of their own clock. */
 const localTime = (date: Date): Date => new Date(date.getTime() - date.getTimezoneOffset() * 60_000);

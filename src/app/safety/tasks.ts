@@ -67,14 +67,16 @@ const sideOf = ({ tools, runtime, signal }: TaskContext, text: string): PairingS
 
 export const addAnotherDevice: Task = async context => {
   const { session, spaces, show, report, signal, tools, person } = context;
-  const all = (await session.shelf.spaces()).slice(0, pairedSpacesMax);
+  const shelf = await session.shelf.spaces();
+  const all = shelf.slice(0, pairedSpacesMax);
   const ticks = all.map(
     ({ spaceId, name }) =>
       html`<label class="tick"
         ><input type="checkbox" name=${spaceId} checked />${shelfTitle(name, words.unnamed)}</label
       >`,
   );
-  const form = await askFor(words.add.choose, html`${ticks}`);
+  const note = shelf.length > all.length ? [html`<p>${words.add.tooMany(pairedSpacesMax)}</p>`] : [];
+  const form = await askFor(words.add.choose, html`${note}${ticks}`);
   if (form === undefined) return;
   person.noteShelf((await session.shelf.spaces()).map(({ spaceId }) => spaceId));
   const chosen = all.filter(({ spaceId }) => form.has(spaceId));

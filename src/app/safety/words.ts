@@ -150,6 +150,12 @@ export const words = {
   },
   add: {
     title: t('safety.add.title', 'Add a device'),
+    tooMany: (most: number): string =>
+      t(
+        'safety.add.tooMany',
+        'A device can be added to {most} spaces at once. For the others, open their links on it.',
+        { most },
+      ),
     choose: {
       title: t('safety.add.choose.title', 'Which spaces should it get?'),
       text: t(

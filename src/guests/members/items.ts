@@ -13,9 +13,21 @@ interface Source {
   readonly duplicates?: readonly OpId[] | undefined;
 }
 
+/** Each round needs the id of every slot several times, and a season has thousands. */
+const knownIds = new Map<string, string>();
+const knownIdsMax = 20_000;
+
 /** It changes with the time, so a reply to another time finds no item (GUEST6). */
-const itemIdOf = (node: OpId, when: Dated | undefined): string =>
-  hashOf(keyOf(node), 10) + hashOf([when?.startMs, when?.endMs].join(), 6);
+function itemIdOf(node: OpId, when: Dated | undefined): string {
+  const key = keyOf(node);
+  const time = [when?.startMs, when?.endMs].join();
+  const known = knownIds.get(`${key} ${time}`);
+  if (known !== undefined) return known;
+  const id = hashOf(key, 10) + hashOf(time, 6);
+  if (knownIds.size >= knownIdsMax) knownIds.clear();
+  knownIds.set(`${key} ${time}`, id);
+  return id;
+}
 
 /** Its own id first. A guest may have answered a duplicate while that was the one to show. */
 export const itemIdsOf = ({ id, duplicates = [], when }: Source): string[] =>

@@ -13,6 +13,7 @@ import { planFamilies, runFamilies } from './families.ts';
 import { planLessons, runLessons } from './lessons.ts';
 import { planMischief, runMischief } from './undoing/mischief.ts';
 import { planClash, runClash } from './undoing/clash.ts';
+import { planSeason, runSeason } from './season.ts';
 import { planSignUps, runSignUps } from './sign-ups.ts';
 import type { Outcome } from '../checker.ts';
 
@@ -49,6 +50,7 @@ const acts = [
   inSteps(planSignUps, runSignUps),
   inSteps(planMischief, runMischief),
   inSteps(planClash, runClash),
+  inSteps(planSeason, runSeason),
 ];
 
 export const yearScenario: AsyncScenario = {
@@ -67,6 +69,9 @@ export const yearScenario: AsyncScenario = {
       'backgroundChecks',
       'closedChecks',
       'bookingsForOthers',
+      'windowChecks',
+      'seasonWrongClocks',
+      'releasedTickets',
     ),
     ...fromSeeds(
       100,

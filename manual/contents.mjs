@@ -17,6 +17,7 @@ export const CONTENTS = {
       'docs/files.md',
       'docs/importing.md',
       'docs/export.md',
+      'docs/limits.md',
     ],
     'Looking after a space': ['docs/access.md', 'docs/keeping-safe.md', 'docs/upgrading.md'],
   },

@@ -52,6 +52,7 @@ export const FEATURES = [
   ['mailboxes', 'space/mailbox', 'src/space/services/mailbox.test.ts'],
   ['the app’s mailbox', 'app/mailbox', 'e2e/first-text.spec.ts'],
   ['what guests and organisers read', 'app/guests', 'src/app/guests/sentences.test.ts'],
+  ['limits', 'guests', 'src/guests/limits.test.ts [GUEST13] slots that guests are offered'],
   ['guest links', 'guests', 'src/guests/guests.test.ts [GUEST7] of two guests'],
   ['push notifications', 'app/push', 'src/app/push/ringing.test.ts'],
   ['Web Push', 'signaling-server/push', 'signaling-server/push/ringer.test.ts'],

@@ -10,7 +10,6 @@ import { nobleCurves } from '../src/sync/locks/noble-curves.ts';
 import {
   ask,
   button,
-  choose,
   comesToSay,
   invitationOf,
   look,
@@ -58,10 +57,10 @@ async function statesOf(guest: GuestClient): Promise<string[]> {
 
 test('[GUEST22] past the window a page of 755f7a18 books and cancels, and a tab of faf9f73f cancels nothing @rest', async ({
   browser,
-  server,
+  plainServer,
 }) => {
   test.slow();
-  const ana = await member(browser, server.url, 'Ana');
+  const ana = await member(browser, plainServer.url, 'Ana');
   await ana.makeSheet('Boat');
   await addDays(ana.page, '2038-03-20', '2038-07-31', 536);
   const link = await makeLink(ana.page, 'Boat');
@@ -115,17 +114,13 @@ test('[GUEST22] past the window a page of 755f7a18 books and cancels, and a tab 
   await comesToSay(pia, 'You can book up to');
   await expect(main(pia)).toContainText('Confirmed.');
   await look(pia, 'season-guest');
-  if (process.env.PEERLOOM_SHOTS) await look(await germanPage(), 'season-guest-de');
 
-  await choose(back, /18 Mar.*11:00.*14:00.*: more|Mar 18.*11:00.*2:00.*: more/, 'Cancel for them…');
+  await button(back, /18 Mar.*11:00.*14:00.*: more|Mar 18.*11:00.*2:00.*: more/).click();
+  const cancel = back.getByRole('menuitem', { name: 'Cancel for them…' });
+  await expect(cancel).toBeVisible();
   await expect(back.getByRole('menuitem', { name: 'Release…' })).toHaveCount(0);
+  await cancel.click();
   await look(back, 'season-cancel-for-them');
   await button(back, 'Cancel booking').click();
   await expect.poll(() => statesOf(quin), { timeout: 30_000 }).toEqual(['cancelled', 'confirmed']);
-
-  async function germanPage(): Promise<Page> {
-    const page = await phone(browser, link, 'de-DE');
-    await expect(main(page)).toContainText('Du kannst bis');
-    return page;
-  }
 });

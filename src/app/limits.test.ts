@@ -11,7 +11,7 @@ import { titleLengthMax } from '../base/values.ts';
 import { placesMax } from '../bookings/booking-sheet.ts';
 import { questionLengthMax } from '../bookings/sign-up.ts';
 import { guestLimits } from '../guests/limits.ts';
-import type { SpaceFile } from '../space/files/files.ts';
+import type { SpaceFile } from '../space/files/space-file.ts';
 import { showAtField, watchLengthLimits } from '../ui/length-limit.ts';
 import { tooLongWords } from '../ui/length-words.ts';
 import { descriptionLengthMax } from '../workspace/model/description.ts';

@@ -23,7 +23,11 @@ export const words = {
       { name },
     ),
   tooLarge: (name: string) =>
-    t('images.tooLarge', '{name} is too large, and can’t be made to fit the 256 kB of a picture. Attach it as a file.', { name }),
+    t(
+      'images.tooLarge',
+      '{name} is too large, and can’t be made to fit the 256 kB of a picture. Attach it as a file.',
+      { name },
+    ),
   part: (description: string, number: number, all: number) =>
     t('images.part', '{description}, {number} of {all}', { description, number, all }),
   unnamed: t('images.unnamed', 'The picture'),

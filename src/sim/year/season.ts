@@ -152,7 +152,8 @@ class Season {
         this.#world.skippedMs += (1 + (choice % 20)) * dayMs;
         return this.#ana.guests.sync();
       case 'addWeek':
-        return this.#addSlots(7 * slotsADay);
+        this.#addSlots(7 * slotsADay);
+        return;
       case 'wrongClock':
         return this.#serveWithWrongClock(who, ([365, 60, -365][choice % 3] ?? 0) * dayMs);
       case 'release':

@@ -34,8 +34,11 @@ export interface Asker {
   isHere(device: DeviceId): boolean;
   /** The place that an earlier epoch confirmed for a request, by the decider's record. */
   placeBefore?(wish: string): number | undefined;
-  /** A request's outcome by the decider's record, if that is ahead of this device's member. */
-  recorded?(wish: string): WishState | undefined;
+  /**
+   * A request's outcome by the decider's record, if that is ahead of this device's member. Without a record, as in the
+   * Lab, no lock can cut a decision off, and BOOK7 does not apply.
+   */
+  readonly recorded?: (wish: string) => WishState | undefined;
   /** The conflicts that the decider's record shows. */
   conflicts?(): GroupView['conflicts'];
   /** The devices that a lock has removed, once all that they wrote before it has arrived. */

@@ -70,11 +70,10 @@ export class WishDesk {
       if (client !== undefined && view?.decides === true)
         for (const step of moveUp(values.document, documentId, client, this.#asker.wallMs?.() ?? 0))
           values.transact(step);
+      const { recorded } = this.#asker;
       // A leader records its decisions in its own log, which no lock cuts off while it stays.
-      const isLeading = view?.role === 'leader';
-      const seen = isLeading
-        ? []
-        : desk.seen.takeDue(name => this.#asker.recorded?.(name) ?? client?.wish(name));
+      const isExposed = recorded !== undefined && view?.role !== 'leader';
+      const seen = isExposed ? desk.seen.takeDue(name => recorded(name) ?? client?.wish(name)) : [];
       if (seen.length > 0) values.transact(document => noteSeen(document, seen));
       const conflicts = unnoted(values.document, [
         ...(client === undefined ? [] : desk.seen.conflicts(client)),

@@ -109,12 +109,12 @@ export const yearPlants = [
     0,
     'a clock that is ahead cancels a guest’s booking',
     'src/guests/members/sheet.ts',
-    ["past === 'with-past' ?", 'false ?'],
+    ['!expired.has(slotOf(request))', '!isPast(slotOf(request) ?? {}, nowMs)'],
     [' && !isKept(name, resource)', ''],
   ),
   plant('closed-sheet-takes-requests', 0, 'a page books although sign-up is closed', 'src/guests/client.ts', [
-    'this.isSignUpClosed ?',
-    'false ?',
+    'this.isSignUpClosed ||',
+    'false ||',
   ]),
   plant('pointer-moves-early', 17, 'a code leads to the new mailbox before that is filled', HANDOVER, [
     'this.#phase.pointers : new Set()',

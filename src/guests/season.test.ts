@@ -96,8 +96,8 @@ test(
     inClub(async ({ ana }, world) => {
       const values = ana.runtime.documents.valuesOf(boatId);
       const weeks = 156;
-      const saturdays = boatTimes(0, 28 * weeks).filter((_, at) => at % 28 >= 26);
-      for (const edit of slotEdits(saturdays, 20, false)) values.transact(edit);
+      const weekly = boatTimes(0, 28 * weeks).filter((_, at) => at % 28 >= 26);
+      for (const edit of slotEdits(weekly, 20, false)) values.transact(edit);
       ana.catalogue.transact(catalogue => addDocument(catalogue, boatId, 'bookings', 'Boat'));
       const link = await ana.guests.create(boatId);
       if (typeof link === 'string') throw new Error(link);
@@ -107,6 +107,8 @@ test(
       );
       for (let week = 0; week < weeks; week++) {
         world.events = 0;
+        // To the morning of that week's two slots.
+        world.skippedMs += 7 * dayMs;
         const slots = offeredTo(guests[0]!, world).slice(0, 2);
         const everybody = async (act: (guest: GuestClient, name: string) => Promise<boolean>) => {
           for (const [at, guest] of guests.entries())
@@ -117,7 +119,6 @@ test(
         await everybody((guest, name) => guest.cancel(name, guest.requests.at(-1)!));
         await world.sleep(4000);
         expect(confirmedBy(ana)).toHaveLength(20 * (week + 1));
-        world.skippedMs += 7 * dayMs;
       }
       expect(values.document.map('wishes').keys()).toHaveLength(40 * weeks);
       await guests[0]!.refresh();

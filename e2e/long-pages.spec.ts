@@ -35,6 +35,6 @@ test('a page of 20,000 words has its formatting in every view, and one of 10,000
   await page.keyboard.press('Escape');
 
   await page.keyboard.press('ControlOrMeta+Shift+f');
-  await page.getByRole('dialog').locator('input').fill('fee is due');
-  await expect(page.getByRole('dialog').filter({ visible: true })).toContainText('The fee is due in May');
+  await page.getByRole('searchbox', { name: 'Search all documents' }).fill('fee');
+  await expect(page.getByRole('search').getByRole('link')).toContainText('The fee is due in May');
 });

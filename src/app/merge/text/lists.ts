@@ -54,9 +54,9 @@ function keepStart({ item, digits }: Item, seen: readonly ListItem[], repair: Re
     repair.rewrite(digits, String(Math.min(...starts)), digits[0]?.at ?? 0);
 }
 
-/** Each device that repairs an item indents it. The first one's blanks stay. */
-function repeatedBlanks({ blanks }: Item): Char[] {
-  const added = blanks.filter(({ insertedBy }) => insertedBy?.isAutomatic && !isUndo(insertedBy));
+/** Each device that repairs an item indents or numbers it. What the first one wrote stays. */
+function repeated(written: readonly Char[]): Char[] {
+  const added = written.filter(({ insertedBy }) => insertedBy?.isAutomatic && !isUndo(insertedBy));
   return added.filter(({ insertedBy }) => areConcurrent(insertedBy, added[0]?.insertedBy));
 }
 
@@ -73,7 +73,7 @@ export function keepLists(chars: readonly Char[], roles: Roles, repair: Repair):
   const base = itemsIn(viewOf(chars, edit => tips.every(tip => after(tip)(edit))));
   const staying = (): Item[] =>
     itemsIn(chars.filter(({ isShown, at }) => isShown && !repair.deleted.has(at)));
-  repair.delete(staying().flatMap(repeatedBlanks));
+  repair.delete(staying().flatMap(({ blanks, digits }) => [...repeated(blanks), ...repeated(digits)]));
   /** The last item and its ancestors, outermost first. */
   let open: Columns[] = [];
   for (const one of staying()) {

@@ -137,6 +137,33 @@ test('[MERGE8] a line that is pasted long after its cut outlasts a move', { tags
 
 test.for<readonly [string, string, readonly Turn[], string]>([
   [
+    'a joined line has its bullet back below a new item',
+    '- A\n- B',
+    [
+      [0, 'A‸\n- ‸B', ' '],
+      [1, 'A‸', '\nC'],
+    ],
+    '- A \n- C\n- B',
+  ],
+  [
+    'an indentation stays with the line that a move has passed',
+    '- A\n- B\n- C',
+    [
+      [0, 'C‸', '{Alt-ArrowUp}'],
+      [1, 'B‸', '{Tab}'],
+    ],
+    '- A\n- C\n  - B',
+  ],
+  [
+    'also in the other order of ids',
+    '- A\n- B\n- C',
+    [
+      [1, 'C‸', '{Alt-ArrowUp}'],
+      [0, 'B‸', '{Tab}'],
+    ],
+    '- A\n- C\n  - B',
+  ],
+  [
     'the lines around one whose breaks two people delete stay apart',
     'A\nB\nC',
     [

@@ -60,8 +60,11 @@ function startsOfGluedLines(chars: readonly Char[], roles: Roles): Map<Char, str
       const deletion = last?.deletedBy[0];
       if (last === undefined || deletion === undefined) continue;
       const sides = [line.slice(0, left + 1).reverse(), line.slice(line.indexOf(last) + 1)];
+      const between = line.slice(left, right + 1);
       const hasJoined = (edit: Edit): boolean =>
         viewOf(breaks, after(edit)).length === 0 &&
+        // Words that were added at the line's end meanwhile must not run into the next line's first.
+        (shownOf(between).some(isBlank) || viewOf(between.slice(0, 1), after(edit)).length > 0) &&
         sides.every(side =>
           viewOf(side, after(edit))
             .find(char => isWord(char) || char.text === '\n')
@@ -73,8 +76,14 @@ function startsOfGluedLines(chars: readonly Char[], roles: Roles): Map<Char, str
           char => isWord(char) && (!char.insertedBy || viewOf(breaks, after(char.insertedBy)).length > 0),
         );
       const start = line.find(char => char.isShown && char.at >= last.at);
-      if (start && sides.every(beganApart) && !breaks.some(({ deletedBy }) => deletedBy.some(hasJoined)))
-        starts.set(start, prefixBefore(chars, start, deletion, roles));
+      if (!start || !sides.every(beganApart) || breaks.some(({ deletedBy }) => deletedBy.some(hasJoined)))
+        continue;
+      // A join has deleted the line's prefix with its break.
+      const former = between
+        .slice(between.indexOf(last) + 1)
+        .filter(({ deletedBy }) => deletedBy.includes(deletion));
+      const prefix = roles.get(start)?.type === 'prefix' ? '' : prefixOf(textOf(former));
+      starts.set(start, prefixBefore(chars, start, deletion, roles) || prefix);
     }
   }
   return starts;

@@ -11,8 +11,11 @@ import type { Carry, Followed } from './moved-text.ts';
 import type { Char } from './weave.ts';
 
 /** The positions in whose lines it has work to do. */
-export const positionsOf = ({ surplus, carries }: Followed): number[] =>
-  [...surplus, ...carries.flatMap(({ chars, anchor }) => [anchor, ...chars])].map(({ at }) => at);
+export const positionsOf = ({ surplus, carries }: Followed): number[] => [
+  ...[...surplus, ...carries.flatMap(({ chars }) => chars)].map(({ at }) => at),
+  // Behind a line break, that is the next line.
+  ...carries.map(({ anchor, side }) => anchor.at + Number(side === 'behind' && anchor.isShown)),
+];
 
 /** The stretches of those that are still shown, the last one first. */
 function stretchesOf({ text }: TextTransaction, chars: readonly Char[]): { from: number; to: number }[] {

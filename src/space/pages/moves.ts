@@ -134,6 +134,8 @@ export function decodeMove(text: Text, op: MarkOp): Move | undefined {
 export const compareMoves = (a: Move, b: Move): number =>
   a.time - b.time || Number(a.replicaId > b.replicaId) - Number(a.replicaId < b.replicaId);
 
+export const hasMoves = (text: Text): boolean => (text.extras?.marks.ops() ?? []).some(op => timeOf(op) > 0);
+
 /** Undo looks no further back. */
 const recentMovesMax = 200;
 

@@ -66,7 +66,7 @@ interface Columns {
   readonly inner: number;
 }
 
-export function keepLists(chars: readonly Char[], roles: Roles, repair: Repair): void {
+export function repairLists(chars: readonly Char[], roles: Roles, repair: Repair): void {
   const tips = tipsOf(chars, roles);
   if (tips.length === 0) return;
   const views = tips.flatMap(tip => itemsIn(viewOf(chars, after(tip))));

@@ -7,6 +7,7 @@ import type { Text } from '../../../crdt/text/text.ts';
 import { heldBatches, windowOf } from '../../../replica/log/concurrent-batches.ts';
 import type { Replica } from '../../../replica/replica.ts';
 import { keyOf } from '../../../base/values.ts';
+import { hasMoves } from '../../../space/pages/moves.ts';
 import { lineAt } from '../../../space/tables/syntax.ts';
 import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { isNoteOf } from '../../../workspace/model/note-ids.ts';
@@ -30,7 +31,7 @@ import { separateWords } from './whole-words.ts';
 import { unmoved } from './unmoved-edits.ts';
 import { positionsOf, writeMoves } from './write-moves.ts';
 import { linkedToTyping, writeRepair } from '../write-repair.ts';
-import { keepLists } from './lists.ts';
+import { repairLists } from './lists.ts';
 
 type Session = SpaceSession & { readonly replica: Replica };
 
@@ -93,7 +94,7 @@ function examine(
   const leaving = new Set(found.flatMap(({ dropped }) => dropped.map(({ at }) => at)));
   if (!hasDuplicate) separateWords(chars, roles, char => starts.has(char) || leaving.has(char.at), repair);
   repairMarkup(chars, roles, starts, leaving, repair);
-  keepLists(chars, roles, repair);
+  repairLists(chars, roles, repair);
   return found;
 }
 
@@ -166,8 +167,7 @@ export function mergeTexts(
     (history ??= editsIn(withPast(batches, replica), replica)).get(id) ?? [];
   const texts = [...editsIn(batches, replica)].map(([id, edits]) => {
     const text = replica.text(id);
-    // A move is a mark, which most texts have none of.
-    const followed = text.extras === undefined ? [] : followMoves(text, historyOf(id));
+    const followed = hasMoves(text) ? followMoves(text, historyOf(id)) : [];
     const rewrite = unmoved(followed);
     const weaves = weavesOf(text, rewrite(edits), () => rewrite(historyOf(id)), replica);
     return { id, weaves, moves: followed.filter(one => positionsOf(one).length > 0) };

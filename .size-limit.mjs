@@ -35,7 +35,7 @@ async function ofExport(library, name, kB) {
 }
 
 export default [
-  ofApp('first editable page', firstPage, 356),
+  ofApp('first editable page', firstPage, 358),
   ofApp('offline copy', offlineCopy, 1750),
   ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 260),
   ...catalogues.map(file => ofApp(file, [file], 45)),

@@ -54,10 +54,17 @@ function keepStart({ item, digits }: Item, seen: readonly ListItem[], repair: Re
     repair.rewrite(digits, String(Math.min(...starts)), digits[0]?.at ?? 0);
 }
 
-/** Each device that repairs an item indents or numbers it. What the first one wrote stays. */
-function repeated(written: readonly Char[]): Char[] {
-  const added = written.filter(({ insertedBy }) => insertedBy?.isAutomatic && !isUndo(insertedBy));
-  return added.filter(({ insertedBy }) => areConcurrent(insertedBy, added[0]?.insertedBy));
+const isRepaired = ({ insertedBy }: Char): boolean => insertedBy?.isAutomatic === true && !isUndo(insertedBy);
+const staying = (chars: readonly Char[], { deleted }: Repair): Char[] =>
+  chars.filter(({ isShown, at }) => isShown && !deleted.has(at));
+
+/** Each device that repairs an item indents or numbers it. What the first one wrote stays. Call it before `repairMarkup`. */
+export function deleteRepeatedMarks(chars: readonly Char[], repair: Repair): void {
+  if (!chars.some(isRepaired)) return;
+  for (const written of itemsIn(staying(chars, repair)).flatMap(({ blanks, digits }) => [blanks, digits])) {
+    const added = written.filter(isRepaired);
+    repair.delete(added.filter(({ insertedBy }) => areConcurrent(insertedBy, added[0]?.insertedBy)));
+  }
 }
 
 /** An item's columns after the repair. */
@@ -71,12 +78,13 @@ export function repairLists(chars: readonly Char[], roles: Roles, repair: Repair
   if (tips.length === 0) return;
   const views = tips.flatMap(tip => itemsIn(viewOf(chars, after(tip))));
   const base = itemsIn(viewOf(chars, edit => tips.every(tip => after(tip)(edit))));
-  const staying = (): Item[] =>
-    itemsIn(chars.filter(({ isShown, at }) => isShown && !repair.deleted.has(at)));
-  repair.delete(staying().flatMap(({ blanks, digits }) => [...repeated(blanks), ...repeated(digits)]));
+  // An item is indented at most once for a round, so this comes to rest whatever other repairs take away.
+  const indented = chars.filter(
+    char => char.text === ' ' && isRepaired(char) && tips.every(after(char.insertedBy)),
+  );
   /** The last item and its ancestors, outermost first. */
   let open: Columns[] = [];
-  for (const one of staying()) {
+  for (const one of itemsIn(staying(chars, repair))) {
     const { item, stop, blanks, digits } = one;
     const seen = views.filter(other => other.stop === stop).map(other => other.item);
     if (!item.parent && !item.previous) open = [];
@@ -85,9 +93,12 @@ export function repairLists(chars: readonly Char[], roles: Roles, repair: Repair
     const changed = seen.map(({ depth }) => depth).filter(depth => depth !== oldDepth);
     const depths = changed.length > 0 ? changed : [oldDepth ?? item.depth];
     const drawnDepth = open.filter(({ inner }) => inner <= item.indent).length;
-    const depth = depths.includes(drawnDepth) ? drawnDepth : Math.min(open.length, Math.max(...depths));
+    const signAt = (digits[0] ?? stop)?.at ?? 0;
+    const wasIndented = indented.some(({ at }) => (blanks[0]?.at ?? signAt) <= at && at <= signAt);
+    const deepest = Math.min(wasIndented ? drawnDepth : open.length, Math.max(...depths));
+    const depth = depths.includes(drawnDepth) ? drawnDepth : deepest;
     const indent = depth === drawnDepth ? item.indent : (open[depth - 1]?.inner ?? open[0]?.indent ?? 0);
-    if (indent > item.indent) repair.insert((digits[0] ?? stop)?.at ?? 0, ' '.repeat(indent - item.indent));
+    if (indent > item.indent) repair.insert(signAt, ' '.repeat(indent - item.indent));
     else if (indent < item.indent) repair.delete(blanks.slice(indent));
     keepStart(one, seen, repair);
     open = [...open.slice(0, depth), { indent, inner: item.inner + indent - item.indent }];

@@ -31,7 +31,7 @@ import { separateWords } from './whole-words.ts';
 import { unmoved } from './unmoved-edits.ts';
 import { positionsOf, writeMoves } from './write-moves.ts';
 import { linkedToTyping, writeRepair } from '../write-repair.ts';
-import { repairLists } from './lists.ts';
+import { deleteRepeatedMarks, repairLists } from './lists.ts';
 
 type Session = SpaceSession & { readonly replica: Replica };
 
@@ -93,6 +93,7 @@ function examine(
   repair.delete(undoneRivals(chars).filter(({ id }) => !kept.has(id)));
   const leaving = new Set(found.flatMap(({ dropped }) => dropped.map(({ at }) => at)));
   if (!hasDuplicate) separateWords(chars, roles, char => starts.has(char) || leaving.has(char.at), repair);
+  deleteRepeatedMarks(chars, repair);
   repairMarkup(chars, roles, starts, leaving, repair);
   repairLists(chars, roles, repair);
   return found;

@@ -226,3 +226,8 @@ test('the judge of `bench -- merging` passes a sound merge, and finds a doubled 
   expect((await runStory(openPeerloom, twice)).damage).toEqual([]);
   expect((await runStory(doubling, twice)).damage).toContain(`doubled ${move!.word}`);
 });
+
+test('[MERGE1] three devices that indent one item at once come to rest', { tags: 'rest' }, async () => {
+  driver = undefined;
+  expect((await runStory(openPeerloom, storyKinds.meetings(30_317))).damage).toEqual([]);
+});

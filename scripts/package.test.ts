@@ -186,7 +186,8 @@ describe('its API', { tags: 'rest' }, () => {
 test('the programs of each release compile against today’s types', { tags: 'rest' }, async () => {
   const released = join(ROOT, 'e2e', 'released');
   const project = mkdtempSync(join(home, 'programs-'));
-  for (const archive of readdirSync(released).filter(name => name.endsWith('.tar.gz'))) {
+  // An archive with a suffix behind its commit has only a part of that release's app.
+  for (const archive of readdirSync(released).filter(name => /^[0-9a-f]+\.tar\.gz$/.test(name))) {
     const commit = archive.replace('.tar.gz', '');
     const programs = readFileSync(join(released, `${commit}.programs.txt`), 'utf8').split(/^(?=\/{4})/m);
     for (const [at, code] of programs.entries())

@@ -64,7 +64,7 @@ function startsOfGluedLines(chars: readonly Char[], roles: Roles): Map<Char, str
       const hasJoined = (edit: Edit): boolean =>
         viewOf(breaks, after(edit)).length === 0 &&
         // Words that were added at the line's end meanwhile must not run into the next line's first.
-        (shownOf(between).some(isBlank) || viewOf(between.slice(0, 1), after(edit)).length > 0) &&
+        (shownOf(between).some(isBlank) || !areConcurrent(between[0]?.insertedBy, edit)) &&
         sides.every(side =>
           viewOf(side, after(edit))
             .find(char => isWord(char) || char.text === '\n')

@@ -61,10 +61,11 @@ function startsOfGluedLines(chars: readonly Char[], roles: Roles): Map<Char, str
       if (last === undefined || deletion === undefined) continue;
       const sides = [line.slice(0, left + 1).reverse(), line.slice(line.indexOf(last) + 1)];
       const between = line.slice(left, right + 1);
+      // Words that were added at the very end of the line meanwhile must not run into the next line's first.
+      const isAppended = !between.slice(1, -1).some(char => (char.isShown ? isBlank(char) : isWord(char)));
       const hasJoined = (edit: Edit): boolean =>
         viewOf(breaks, after(edit)).length === 0 &&
-        // Words that were added at the line's end meanwhile must not run into the next line's first.
-        (shownOf(between).some(isBlank) || !areConcurrent(between[0]?.insertedBy, edit)) &&
+        !(isAppended && areConcurrent(between[0]?.insertedBy, edit)) &&
         sides.every(side =>
           viewOf(side, after(edit))
             .find(char => isWord(char) || char.text === '\n')

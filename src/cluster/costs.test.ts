@@ -35,9 +35,12 @@ describe.each(protocolNames)('%s', protocol => {
     const before = await heapBytes();
     const cluster = await joinCluster(space, options);
     await fill(cluster, 0, 400, 15_000);
-    expect((await heapBytes()) - before).toBeGreaterThan(4e6);
+    const filled = await heapBytes();
     await cluster.close();
-    expect((await heapBytes()) - before).toBeLessThan(2e6);
+    const closed = await heapBytes();
+    // Of 6 MB of values. `before` is no baseline for this, since it can hold what earlier tests have yet to release.
+    expect(filled - closed).toBeGreaterThan(4e6);
+    expect(closed - before).toBeLessThan(2e6);
     await expect(cluster.get('key 0', patient)).rejects.toMatchObject({ reason: 'closed' });
   });
 });

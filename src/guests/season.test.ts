@@ -143,6 +143,34 @@ test('[GUEST21] a booking that an organiser cancels for its guest stays cancelle
   }),
 );
 
+test(
+  '[GUEST7] a slot that two members add while apart is offered once, and confirmed once',
+  { tags: 'rest' },
+  () =>
+    withBoat(0, async ({ ana, bo, world, open, settle }) => {
+      await bo.visit();
+      await settle();
+      bo.runtime.setOnline(false);
+      for (const { runtime } of [ana, bo])
+        for (const edit of slotEdits(boatTimes(4, 1), 1, false))
+          runtime.documents.valuesOf(boatId).transact(edit);
+      await settle();
+      const pia = await open();
+      await pia.book('Pia', offeredTo(pia, world)[0]!.id);
+      await settle(pia);
+      await ana.runtime.close();
+      bo.runtime.setOnline(true);
+      await settle();
+      const una = await open();
+      expect(offeredTo(una, world)).toHaveLength(1);
+      await una.book('Una', offeredTo(una, world)[0]!.id);
+      await ana.visit();
+      await settle();
+      await settle(pia, una);
+      expect([statesOf(pia), statesOf(una)]).toEqual([['confirmed'], ['taken']]);
+    }),
+);
+
 async function visitUnattended(member: Member, prepare = (): void => undefined): Promise<boolean> {
   member.isLinking = false;
   const runtime = await member.open();

@@ -73,7 +73,7 @@ export const yearPlants = [
     2,
     'an undo restores text that someone has typed over',
     'src/workspace/changes/text-spots.ts',
-    ['(isActedOn ? left : restored)', '(restored)'],
+    ["isActedOn ? 'gone' : 'stays'", "'stays'"],
   ),
   plant(
     'undo-doubles-card',

@@ -38,6 +38,8 @@ export interface Origin {
   /** Rises in the order of delivery. */
   readonly time: number;
   readonly keepsComments?: boolean;
+  /** For a `compensating` edit: it takes an undo back. */
+  readonly isTakeBack?: boolean;
 }
 
 export const isUndone = ({ role }: Origin): boolean => role !== 'kept' && role !== 'automatic';
@@ -99,7 +101,10 @@ export class Origins {
         replicaId === id.replicaId &&
         isIn(id.counter, documentId === undefined ? textCounters : documentCounters.get(documentId)),
     );
-    if (record !== undefined) return { role: this.#roleOf(record), author: record.id, time };
+    if (record !== undefined) {
+      const isTakeBack = record.request.type === 'take-back';
+      return { role: this.#roleOf(record), author: record.id, time, isTakeBack };
+    }
     const author = this.#replica.deviceOf(batch.replicaId) ?? '';
     if (this.#selects(this.request, batch))
       return { role: 'requested', author, time, keepsComments: this.request.keepsComments };

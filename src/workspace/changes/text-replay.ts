@@ -2,6 +2,9 @@
  * Works out what a text would show without some edits. Comparing versions is not enough, since undo and repairs
  * bring characters back under new ids. So this follows each character that those edits touched through all its
  * restores, and asks what everyone else last did to it. `text-spots.ts` decides what of the difference is written.
+ *
+ * Undos that no other edit of the text has followed are provisional: the text is judged as it was before them, for all
+ * the people undone so far. So neither their order nor a repetition can change the result (WHO7, WHO14).
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import { lastWhere } from '../../base/search.ts';
@@ -15,7 +18,7 @@ import type { MarkEdit, TextEdit } from '../../crdt/undo/text-edit.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { placeOfCharacter } from '../../space/tables/labels.ts';
 import { isUndone, type Origin, type Role } from './origins.ts';
-import { judgeSpots, type Cell } from './text-spots.ts';
+import { judgeSpots, type Cell, type Verdict } from './text-spots.ts';
 
 /** One UTF-16 unit, under its latest id. Its `text` is empty until its first insertion has been replayed. */
 type Character = { -readonly [Key in Exclude<keyof Cell, 'state'>]: Cell[Key] } & {
@@ -27,6 +30,12 @@ type Character = { -readonly [Key in Exclude<keyof Cell, 'state'>]: Cell[Key] } 
   role?: Role;
   isRequested: boolean;
 };
+
+/** A character before the provisional undos. Its `text` is empty if it is a line break that they inserted. */
+interface Baseline {
+  readonly character: Character;
+  readonly isShown: boolean;
+}
 
 /** Characters with consecutive counters, and their `Cell.writtenAt`. */
 interface Insertion {
@@ -103,6 +112,8 @@ export class TextReplay {
   readonly #text: Text;
   readonly #restores: number;
   readonly #touched = new Map<string, Character>();
+  /** For the characters that provisional undos have edited. */
+  readonly #baselines = new Map<Character, Baseline>();
   /** Marks over the whole text, such as a table's moves. By name, the last one that stays. */
   readonly #keptFlags = new Map<string, MarkOp>();
   readonly #undoneFlags: MarkOp[] = [];
@@ -159,9 +170,13 @@ export class TextReplay {
       if (isUndone(origin)) this.#undoneFlags.push(op);
       else this.#keptFlags.set(op.name, op);
     }
+    const isProvisional = origin.role === 'compensating' && origin.isTakeBack !== true;
+    if (!isProvisional && op.type !== 'mark') this.#baselines.clear();
     for (const [offset, id] of this.#idsOf(op)) {
       const character = this.#touched.get(opKey(id));
       if (character === undefined) continue;
+      if (isProvisional && !this.#baselines.has(character))
+        this.#baselines.set(character, { character: { ...character }, isShown: op.type === 'delete' });
       if (op.type === 'insert') takeInsertion(character, op.text.charAt(offset), origin);
       else takeDeletion(character, origin);
       if (!isUndone(origin)) continue;
@@ -191,7 +206,12 @@ export class TextReplay {
     return { text: found?.text.charAt(counter - found.counter) ?? '', writtenAt: found?.writtenAt ?? -1 };
   }
 
-  #cellOf(character: Character, isShown: boolean): Cell {
+  #cellOf(present: Character, isShownNow: boolean): Cell {
+    const { character, isShown } = this.#baselines.get(present) ?? {
+      character: present,
+      isShown: isShownNow,
+    };
+    if (character.text === '') return { ...present, state: 'provisional' };
     // Taking the undo back has left this spot as it was, and so does every later plan.
     const isSettled = character.role === 'taken-back';
     const isWanted = isSettled ? isShown : character.isWanted && !character.isUndone;
@@ -251,18 +271,23 @@ export class TextReplay {
   }
 
   finish(): TextPlan {
-    const { removed, restored, left, adopted, lineStarts } = judgeSpots(this.#cells());
+    const cells = this.#cells();
+    const verdict = judgeSpots(cells.filter(({ state }) => state !== 'provisional'));
+    const { wanted, lineStarts } = wantedCells(cells, verdict);
+    const isShown = ({ id }: Cell): boolean => placeOfCharacter(this.#text, id)?.isShown === true;
+    const isRequested = ({ id }: Cell): boolean => this.#touched.get(opKey(id))?.isRequested === true;
+    const touched = cells.filter(({ id }) => this.#touched.has(opKey(id)));
+    const removed = touched.filter(cell => !wanted.has(cell) && isShown(cell));
+    const restored = touched.filter(cell => wanted.has(cell) && !isShown(cell));
     const marked = this.#flagEdits();
-    const requested = (spans: readonly Cell[][]): string[] =>
-      spans.filter(span => span.some(({ id }) => this.#touched.get(opKey(id))?.isRequested)).map(textOf);
     const undoing: TextUndoing = {
       edit: {
         inserted: piecesOf(removed).map(({ id, text }) => ({ target: id, length: text.length })),
-        deleted: restored.flatMap(piecesOf),
+        deleted: piecesOf(restored),
         marked,
       },
       removed: textOf(removed),
-      restored: restored.map(textOf).join(' '),
+      restored: passagesOf(new Set(restored), cells).map(textOf).join(' '),
       separate: transaction => {
         for (const { id } of lineStarts) {
           const at = this.#text.indexOf({ id, assoc: 1 }) ?? 0;
@@ -270,10 +295,47 @@ export class TextReplay {
         }
       },
     };
+    const editCount = removed.length + restored.length + lineStarts.length + marked.length;
+    // A spot of someone who was undone earlier is listed again only if its verdict has changed.
     return {
-      undoing: removed.length + restored.length + marked.length > 0 ? undoing : undefined,
-      left: requested(left),
-      adopted: requested(adopted),
+      undoing: editCount > 0 ? undoing : undefined,
+      left: verdict.left.filter(span => span.some(cell => isRequested(cell) || isShown(cell))).map(textOf),
+      adopted: verdict.adopted
+        .filter(span => span.some(cell => isRequested(cell) || !isShown(cell)))
+        .map(textOf),
     };
   }
+}
+
+/** The cells that are shown after the undo, and those of `Verdict.lineStarts` that still lack their line break. */
+function wantedCells(cells: readonly Cell[], verdict: Verdict): { wanted: Set<Cell>; lineStarts: Cell[] } {
+  const lineStarts = new Set(verdict.lineStarts);
+  const wanted = new Set<Cell>();
+  let next: Cell | undefined;
+  for (const cell of cells.toReversed()) {
+    const isWanted =
+      cell.state === 'provisional' ? next !== undefined && lineStarts.delete(next) : cell.state === 'stays';
+    if (!isWanted) continue;
+    wanted.add(cell);
+    next = cell;
+  }
+  return { wanted, lineStarts: [...lineStarts] };
+}
+
+/** Groups the restored cells that nothing shown will separate. */
+function passagesOf(restored: ReadonlySet<Cell>, cells: readonly Cell[]): Cell[][] {
+  const passages: Cell[][] = [];
+  let open: Cell[] | undefined;
+  for (const cell of cells) {
+    if (!restored.has(cell)) {
+      if (cell.state === 'stays') open = undefined;
+      continue;
+    }
+    if (open === undefined) {
+      open = [];
+      passages.push(open);
+    }
+    open.push(cell);
+  }
+  return passages;
 }

@@ -10,11 +10,12 @@ export interface Cell {
   readonly text: string;
   /**
    * `stays` and `goes` are shown. `missing`: only undone edits deleted it. `gone`: it is deleted, and stays so.
-   * `judgeSpots` changes `goes` and `missing` to what holds after the undo.
+   * `provisional`: a line break that an earlier undo inserted, which is not judged.
+   * `judgeSpots` changes `goes` and `missing` to `stays` or `gone`, whichever holds after the undo.
    */
-  state: 'stays' | 'goes' | 'missing' | 'gone';
+  state: 'stays' | 'goes' | 'missing' | 'gone' | 'provisional';
   /** When someone who is not undone wrote it, and when such a person deleted it. */
-  writtenAt: number;
+  readonly writtenAt: number;
   readonly cutAt: number;
   /** Whose undone edits inserted it. Empty for other people's text. */
   addedBy: ReadonlySet<string>;
@@ -26,8 +27,6 @@ export interface Cell {
 }
 
 export interface Verdict {
-  readonly removed: Cell[];
-  readonly restored: Cell[][];
   /** Passages that are not put back. */
   readonly left: Cell[][];
   /** Added characters that stay, since they are part of someone's word. */
@@ -47,6 +46,7 @@ interface Span {
 /** Scripts without spaces are left out, or a whole sentence would be one word. */
 const wordCharacter = /(?![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}])[\p{L}\p{N}\p{M}]/u;
 const isWord = (cell: Cell | undefined): boolean => cell !== undefined && wordCharacter.test(cell.text);
+const isSpace = (text: string): boolean => /\s/.test(text);
 const isDigit = (cell: Cell | undefined): boolean => cell !== undefined && /\d/.test(cell.text);
 /** As in 1.50 and 14:30. */
 const isInNumber = (before: Cell | undefined, cell: Cell, after: Cell | undefined): boolean =>
@@ -56,7 +56,7 @@ const directions = [-1, 1] as const;
 type Direction = (typeof directions)[number];
 
 class Judge {
-  readonly verdict: Verdict = { removed: [], restored: [], left: [], adopted: [], lineStarts: [] };
+  readonly verdict: Verdict = { left: [], adopted: [], lineStarts: [] };
   readonly #cells: readonly Cell[];
 
   constructor(cells: readonly Cell[]) {
@@ -183,6 +183,24 @@ class Judge {
     return first !== undefined && first.text !== '|';
   }
 
+  /**
+   * Deleting a word or a line leaves one separator, and another can be typed on either side of that with the same
+   * result on the screen. Whether someone has done so on the far side.
+   */
+  #isRewrittenAcross(passage: Span, direction: Direction): boolean {
+    const { cells, since } = passage;
+    let separator: string | undefined;
+    let written = '';
+    for (const { state, text, writtenAt } of this.#beside(passage, direction)) {
+      if (state !== 'stays') continue;
+      if (writtenAt > since) written += text;
+      else if (written === '' && isSpace(text) && text === (separator ?? text)) separator = text;
+      else break;
+    }
+    const isLine = cells.some(({ text }) => text === '\n');
+    return separator === (isLine ? '\n' : ' ') && written.includes(separator) && written.trim() !== '';
+  }
+
   /** The spot of a passage reaches as far as its margins. `replacement`: what its deleter added there. */
   #spotOf(passage: Span): { readonly isActedOn: boolean; readonly replacement: Cell[] } {
     const { from, to, since, cells } = passage;
@@ -202,7 +220,9 @@ class Judge {
     const isReplaced =
       all.some(cell => isReplacement(cell) && cell.addedAt < firstNewAt) &&
       all.some(({ state }) => state === 'goes');
-    const isRewritten = !isReplaced && (before.some(isNew) || after.some(isNew));
+    const isRewritten =
+      !isReplaced &&
+      ([...before, ...after].some(isNew) || directions.some(side => this.#isRewrittenAcross(passage, side)));
     const isAtLineEdge = directions.some(side => (this.#neighbour(passage, side)?.text ?? '\n') === '\n');
     const sidesCutOut = [before, after].filter(margin => margin.some(isCutOut)).length;
     const hasLostContext = sidesCutOut === 2 || (sidesCutOut === 1 && isAtLineEdge && isCleared);
@@ -226,28 +246,8 @@ class Judge {
     };
   }
 
-  /** A word of theirs that someone edited has become that person's. If they deleted it later, all of it is missing. */
-  completeEditedWords(): void {
-    for (const [at, edited] of this.#cells.entries()) {
-      if (edited.state === 'gone' || edited.state === 'goes' || edited.writtenAt < 0 || !isWord(edited))
-        continue;
-      const { writtenAt } = edited;
-      for (const direction of directions)
-        for (const cell of this.#beside({ from: at, to: at + 1 }, direction)) {
-          const wasShown = cell.addedAt >= 0 && cell.addedAt < writtenAt && writtenAt < cell.undoneAt;
-          const isLost = cell.state === 'gone' && cell.cutAt < 0 && wasShown;
-          if (cell.state === 'stays' || cell.writtenAt >= writtenAt || (isLost && !isWord(cell))) break;
-          if (cell.state === 'missing' && cell.undoneAt > writtenAt) break;
-          if (!isLost) continue;
-          cell.state = 'missing';
-          cell.writtenAt = writtenAt;
-          cell.addedBy = new Set();
-        }
-    }
-  }
-
   judgePassages(): void {
-    const { restored, left, lineStarts } = this.verdict;
+    const { left, lineStarts } = this.verdict;
     // All are judged before any cell changes, so that their order does not matter.
     const spots = this.#passages().map(passage => ({
       cells: passage.cells,
@@ -255,7 +255,7 @@ class Judge {
       ...this.#spotOf(passage),
     }));
     for (const { cells, needsLineBreak, isActedOn, replacement } of spots) {
-      (isActedOn ? left : restored).push(cells);
+      if (isActedOn) left.push(cells);
       for (const cell of cells) cell.state = isActedOn ? 'gone' : 'stays';
       if (isActedOn) for (const cell of replacement) cell.state = 'stays';
       else if (needsLineBreak) lineStarts.push(cells[0] as Cell);
@@ -270,11 +270,12 @@ class Judge {
       return undefined;
     const lineBreak = going.findLast(({ text }) => text === '\n');
     if (lineBreak !== undefined && after.writtenAt > span.since && before.text !== '|') return lineBreak;
-    return this.#touchesTwoWords(span) ? going.findLast(({ text }) => /\s/.test(text)) : undefined;
+    return this.#touchesTwoWords(span) ? going.findLast(({ text }) => isSpace(text)) : undefined;
   }
 
   judgeAdditions(): void {
-    const { removed, adopted } = this.verdict;
+    const { adopted } = this.verdict;
+    const removed: Cell[] = [];
     for (const span of this.#additions()) {
       const { cells } = span;
       const isOutsideWord = (cell: Cell, at: number): boolean =>
@@ -296,6 +297,8 @@ class Judge {
       const separator = this.#separatorIn(span, going);
       for (const cell of going) if (cell !== separator) removed.push(cell);
     }
+    for (const cell of removed) cell.state = 'gone';
+    for (const cell of this.#cells) if (cell.state === 'goes') cell.state = 'stays';
   }
 }
 
@@ -305,9 +308,55 @@ function extend(span: Span, at: number, cell: Cell): void {
   span.cells.push(cell);
 }
 
+/** Cells between two spaces that stay, and the time at which others last acted on them, or on what they adjoin. */
+interface Spot {
+  readonly cells: Cell[];
+  actedAt: number;
+}
+
+const lastEditOf = ({ writtenAt, cutAt }: Cell): number => Math.max(writtenAt, cutAt);
+
+function spotsIn(cells: readonly Cell[]): Spot[] {
+  let spot: Spot = { cells: [], actedAt: -1 };
+  const spots = [spot];
+  /** Since the last other character that stays: the spots that have ended, and the latest edit of what stays. */
+  let ended: Spot[] = [];
+  let adjoiningAt = -1;
+  for (const cell of cells) {
+    spot.cells.push(cell);
+    spot.actedAt = Math.max(spot.actedAt, lastEditOf(cell));
+    if (cell.state !== 'stays') continue;
+    for (const earlier of ended) earlier.actedAt = Math.max(earlier.actedAt, cell.writtenAt);
+    if (!isSpace(cell.text)) {
+      ended = [];
+      adjoiningAt = cell.writtenAt;
+      continue;
+    }
+    if (spot.cells.length > 1) ended.push(spot);
+    adjoiningAt = Math.max(adjoiningAt, cell.writtenAt);
+    spot = { cells: [], actedAt: adjoiningAt };
+    spots.push(spot);
+  }
+  return spots;
+}
+
+/**
+ * Returns a spot to what the last person left there who is not undone. Nobody has reacted to the later edits, so they
+ * need no judging, and must not be mistaken for parts of earlier ones.
+ */
+function rewind({ cells, actedAt }: Spot): void {
+  for (const cell of cells) {
+    if (cell.undoneAt <= actedAt) continue;
+    if (cell.state === 'missing') cell.state = 'stays';
+    else if (cell.state === 'goes' && cell.addedAt > actedAt) cell.state = 'gone';
+    else if (cell.state === 'gone' && cell.cutAt < 0 && cell.addedAt >= 0 && cell.addedAt < actedAt)
+      cell.state = 'goes';
+  }
+}
+
 export function judgeSpots(cells: readonly Cell[]): Verdict {
+  for (const spot of spotsIn(cells)) rewind(spot);
   const judge = new Judge(cells);
-  judge.completeEditedWords();
   judge.judgePassages();
   judge.judgeAdditions();
   return judge.verdict;

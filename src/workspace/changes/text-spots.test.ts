@@ -1,0 +1,158 @@
+/**
+ * The rule for text (WHO12, WHO14) on one `Text`, without devices or a log, so that thousands of histories take seconds.
+ * `reactions.test.ts` checks the same rule from end to end.
+ */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { TextOp } from '../../crdt/text/messages.ts';
+import { replicaId } from '../../crdt/text/text.model.ts';
+import { Text } from '../../crdt/text/text.ts';
+import { TextTransaction } from '../../crdt/undo/text-transaction.ts';
+import { TextUndo } from '../../crdt/undo/text-undo.ts';
+import { isUndone, type Origin, type Role } from './origins.ts';
+import { TextReplay } from './text-replay.ts';
+
+/** A page that everyone edits online. */
+class Page {
+  readonly #text = new Text(replicaId('a'), { next: 0 });
+  readonly #log: { readonly op: TextOp; readonly author: string }[] = [];
+  readonly #undone = new Set<string>();
+
+  constructor(text: string) {
+    this.edit('Ana', page => page.replace(0, 0, text));
+  }
+  get text(): string {
+    return this.#text.toString();
+  }
+
+  edit(author: string, edits: (transaction: TextTransaction) => void): void {
+    const transaction = new TextTransaction(this.#text, new TextUndo(this.#text), 0);
+    edits(transaction);
+    for (const op of transaction.ops) this.#log.push({ op, author });
+  }
+
+  /** Returns whether the text was edited. */
+  undo(...culprits: string[]): boolean {
+    const roleOf = (author: string): Role => {
+      if (author === 'undo') return 'compensating';
+      if (this.#undone.has(author)) return 'undone-earlier';
+      return culprits.includes(author) ? 'requested' : 'kept';
+    };
+    const origins = this.#log.map(({ author }, time): Origin => ({ role: roleOf(author), author, time }));
+    const replay = new TextReplay(this.#text);
+    for (const [at, { op }] of this.#log.entries()) if (isUndone(origins[at]!)) replay.watch(op);
+    for (const [at, { op }] of this.#log.entries()) replay.take(op, origins[at]!);
+    const { undoing } = replay.finish();
+    for (const culprit of culprits) this.#undone.add(culprit);
+    if (undoing === undefined) return false;
+    this.edit('undo', page => void page.takeBack(undoing.edit, false));
+    this.edit('undo', undoing.separate);
+    return true;
+  }
+}
+
+const authors = fc.constantFrom('Ana', 'Kim', 'Noor');
+const orders = [[['Kim', 'Noor']], [['Kim'], ['Noor']], [['Noor'], ['Kim']]];
+const runs = [
+  ['', 200, []],
+  [': many times', 10_000, ['slow']],
+] as const;
+
+const numberEdits = fc.array(
+  fc.record({
+    author: authors,
+    kind: fc.constantFrom('last digit', 'type behind', 'type before', 'first digits', 'middle digits'),
+  }),
+  { minLength: 1, maxLength: 8 },
+);
+
+for (const [suffix, numRuns, tags] of runs)
+  test(
+    `[WHO12] a number holds what the last person left who is not undone${suffix}`,
+    { tags: [...tags] },
+    () =>
+      fc.assert(
+        fc.property(numberEdits, fc.constantFrom(...orders), (edits, order) => {
+          const page = new Page('Fare is 101 crowns.');
+          const deeds = [{ author: 'Ana', text: page.text }];
+          for (const [at, { author, kind }] of edits.entries()) {
+            const from = 'Fare is '.length;
+            const to = page.text.indexOf(' crowns');
+            const fresh = String(2010 + 10 * at);
+            const digit = String((Number(page.text.charAt(to - 1)) + 1) % 10);
+            page.edit(author, transaction => {
+              const last = transaction.idAt(to - 1);
+              if (kind === 'last digit') transaction.replace(to - 1, to, digit);
+              else if (kind === 'first digits') transaction.replace(from, to - 1, fresh.slice(0, -1));
+              else if (kind === 'middle digits') transaction.replace(from + 1, to - 1, fresh.slice(1, -1));
+              else transaction.replace(from, to, kind === 'type before' ? fresh : '');
+              if (kind === 'type behind') transaction.insertBehind(from, fresh, last);
+            });
+            deeds.push({ author, text: page.text });
+          }
+          const undone: string[] = [];
+          for (const culprits of order) {
+            page.undo(...culprits);
+            undone.push(...culprits);
+            expect(page.text).toBe(deeds.findLast(({ author }) => !undone.includes(author))!.text);
+          }
+        }),
+        { numRuns },
+      ),
+  );
+
+const freeEdits = fc.array(
+  fc.record({
+    author: authors,
+    at: fc.nat(60),
+    length: fc.nat(8),
+    insert: fc.constantFrom('', '', 'x', '77', ' word', 'two words ', '\n', '\nA line'),
+  }),
+  { minLength: 2, maxLength: 8 },
+);
+
+for (const [suffix, numRuns, tags] of runs)
+  test(
+    `[WHO7] [WHO14] two undos give the same text at once and in either order${suffix}`,
+    { tags: [...tags] },
+    () =>
+      fc.assert(
+        fc.property(freeEdits, edits => {
+          const texts = orders.map(order => {
+            const page = new Page('Fare is 101 crowns.\nBring soup');
+            for (const { author, at, length, insert } of edits) {
+              const from = at % (page.text.length + 1);
+              const to = Math.min(from + length, page.text.length);
+              page.edit(author, transaction => transaction.replace(from, to, insert));
+            }
+            for (const culprits of order) page.undo(...culprits);
+            expect(page.undo('Kim', 'Noor')).toBe(false);
+            return page.text;
+          });
+          expect(texts).toEqual(orders.map(() => texts[0]));
+        }),
+        { numRuns },
+      ),
+  );
+
+test.for([
+  ['a big dog', 'big ', 'a', ' small', 'a small dog'],
+  ['a big dog', ' big', 'a ', 'small ', 'a small dog'],
+  ['is 120 now', '120', 'is  ', '135 ', 'is  135 now'],
+  ['A\nB\nC', 'B\n', 'A', '\nB', 'A\nB\nC'],
+  ['A\nB\nC', '\nB', 'A\n', 'B\n', 'A\nB\nC'],
+  // Elsewhere: in the word or the line beside it.
+  ['a big dog', 'big ', 'a', 'h,', 'ah, big dog'],
+  ['A\nB\nC', 'B\n', 'A', ' and more', 'A and more\nB\nC'],
+  ['A\nB b\nC', 'B ', 'A', '\nNew', 'A\nNew\nB b\nC'],
+] as const)(
+  '[WHO12] the spot of a word or line is both sides of the separator that is left: %j without %j',
+  ([text, deleted, before, typed, expected]) => {
+    const page = new Page(text);
+    const from = text.indexOf(deleted);
+    page.edit('Kim', transaction => transaction.replace(from, from + deleted.length));
+    page.edit('Ana', transaction => transaction.replace(before.length, before.length, typed));
+    page.undo('Kim');
+    expect(page.text).toBe(expected);
+  },
+);

@@ -62,6 +62,8 @@ interface Deed {
   readonly by: VirtualDevice;
   readonly value: string;
   readonly isAfterUndo?: boolean;
+  /** It changed the original value, which an undo had put back. */
+  readonly isAfterPutBack?: boolean;
 }
 interface Undone {
   readonly culprits: readonly VirtualDevice[];
@@ -79,6 +81,8 @@ class Mischief {
   readonly #deeds = new Map<Spot, Deed[]>();
   /** The undos in force, the latest last. */
   readonly #undone: Undone[] = [];
+  /** The spots that have their original value after the latest undo. */
+  readonly #putBack = new Set<Spot>();
   /** What others have written at the end of the page. */
   #tail = '';
   #nextValue = 2000;
@@ -154,7 +158,8 @@ class Mischief {
   #note(device: VirtualDevice, verb: string, spot: Spot): void {
     const value = spot.read(device);
     this.story.push(`${device.name} ${verb} ${spot.name}: "${value}"`);
-    this.#deeds.get(spot)?.push({ by: device, value, isAfterUndo: this.counts.undoChecks !== undefined });
+    const isAfterUndo = this.counts.undoChecks !== undefined;
+    this.#deeds.get(spot)?.push({ by: device, value, isAfterUndo, isAfterPutBack: this.#putBack.has(spot) });
   }
 
   #act(device: VirtualDevice, { spot: index, choice }: Step): void {
@@ -232,11 +237,13 @@ class Mischief {
     this.#count('undoChecks');
     this.#check('an undo keeps what others did', (_, deeds) => deeds.findLast(stays)?.value ?? '');
     for (const [spot, deeds] of this.#deeds) {
+      if (spot.read(teacher) === deeds[0]?.value) this.#putBack.add(spot);
       // The requested change is the first, and whoever came next has kept it or made it something new.
       const [original, change, reaction] = deeds as [Deed, Deed?, Deed?];
       if (!change || !reaction || !culprits.includes(change.by) || !stays(reaction)) continue;
       // An earlier undo has put it back already, or it is put back in the trash.
       if (reaction.isAfterUndo === true || reaction.value === '') continue;
+      if (deeds.some(({ isAfterPutBack }) => isAfterPutBack)) continue;
       if (change.value === original.value || spot.read(teacher) === original.value) continue;
       this.#count('leftSpotChecks');
       const isListed = steps.some(step => !isEdit(step) && spot.subjects.some(id => id === step.subject));
@@ -250,6 +257,7 @@ class Mischief {
     const undone = this.#undone.pop();
     if (undone === undefined) return;
     this.story.push('Ana takes the last undo back');
+    this.#putBack.clear();
     await takeBackLatest(this.#teacher);
     await this.#settle();
     this.#count('takeBackChecks');

@@ -5,6 +5,7 @@ import { createSignalingServer } from '../signaling-server/server.ts';
 import { askToRemove, button, come, notice, person, pressAndFollow } from './access-screens.ts';
 import { axeSource, faultsOf } from './axe.ts';
 import { Booker } from './booking.ts';
+import { besideRelease } from './released/beside-release.ts';
 import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
@@ -314,3 +315,40 @@ test('[WHO9] what a tab of 1.2.0 empties from the trash can be restored until hi
     await app.close();
   }
 });
+
+test('[WHO13] a tab of 1.3.0 follows an undo and its taking back, and its own reaction counts @slow', ({
+  browser,
+  startServer,
+}) =>
+  besideRelease(browser, startServer, '755f7a18-app', 'Trip\nPay 120\nBring maps', async (old, today) => {
+    const deviceId = await today.page.evaluate(() => peerloom!.session.deviceId);
+    await old.page.evaluate(async id => (await peerloom!.session.locks()).addAdmin(id), deviceId);
+    await expect(notice(today)).toContainText('now an admin');
+    const kim = await come(browser, await today.shareLink(), 'Kim');
+    const replace = ({ page }: Writer, before: string, after: string) =>
+      page.evaluate(
+        ([before, after]) => {
+          const { page } = peerloom!.session;
+          const from = page.text().indexOf(before);
+          page.replace(from, from + before.length, after);
+        },
+        [before, after] as const,
+      );
+    await kim.shows('Trip\nPay 120\nBring maps');
+    await replace(kim, '120', '999');
+    await replace(kim, 'maps', 'junk');
+    await old.shows('Trip\nPay 999\nBring junk');
+    await replace(old, '999', '135');
+    await today.shows('Trip\nPay 135\nBring junk');
+
+    await today.beside('People');
+    await choose(today, 'Kim: more', 'Show their changes…');
+    await button(today, 'Undo their changes since…').click();
+    await button(today, 'Undo these changes').click();
+    await old.shows('Trip\nPay 135\nBring maps');
+    await today.page.keyboard.press('Escape');
+    await today.beside('People');
+    await choose(today, 'Take back an undo', 'Kim');
+    await button(today, 'Take the undo back').click();
+    await old.shows('Trip\nPay 135\nBring junk');
+  }));

@@ -1,12 +1,9 @@
 /** People who type at the same time (docs/testing.md), in browsers of their own and in real time. */
-import type { Browser } from '@playwright/test';
 import { runScenario } from '../src/app/testing/random-user/run-scenario.ts';
 import { realPeers } from './random-user/real-peers.ts';
 import { expect, test } from './test.ts';
-import { createSignalingServer } from '../signaling-server/server.ts';
-import { releasedPath } from './released/unpack.ts';
-import { freePort } from './server.ts';
-import { Writer, allEqual } from './writer.ts';
+import { besideRelease } from './released/beside-release.ts';
+import { type Writer, allEqual } from './writer.ts';
 
 for (let seed = 1; seed <= 20; seed++)
   test(
@@ -17,37 +14,6 @@ for (let seed = 1; seed <= 20; seed++)
       expect(await runScenario(realPeers(browser, server.url), seed)).toBeUndefined();
     },
   );
-
-/** A tab of the released app in `archive` and one of today's, on one page with this text. */
-async function besideRelease(
-  browser: Browser,
-  startServer: (flags: string[], port: number) => Promise<unknown>,
-  archive: string,
-  text: string,
-  run: (old: Writer, today: Writer) => Promise<void>,
-): Promise<void> {
-  const port = await freePort();
-  const oldPort = await freePort();
-  const url = `http://localhost:${String(port)}`;
-  const oldUrl = `http://localhost:${String(oldPort)}`;
-  await startServer(['--origin', url, '--origin', oldUrl], port);
-  const app = await createSignalingServer({
-    distDir: releasedPath(archive, 'app'),
-    port: oldPort,
-    also: [url.replace('http', 'ws')],
-  });
-  try {
-    const old = await Writer.open(await browser.newContext(), oldUrl, 'Ana');
-    await old.page.keyboard.insertText(text);
-    const { hash } = new URL(await old.shareLink());
-    const today = await Writer.open(await browser.newContext(), `${url}/s${hash}`, 'Bo');
-    await allEqual([old, today], now => now === text);
-    await run(old, today);
-    expect([...old.errors, ...today.errors]).toEqual([]);
-  } finally {
-    await app.close();
-  }
-}
 
 async function expectRest(old: Writer, today: Writer): Promise<void> {
   const lengths = () =>

@@ -2,14 +2,17 @@
  * Each limit of docs/limits.md that needs a browser, at its value and one past it. src/guests/limits.test.ts has
  * the others.
  */
+import { ChangeSet, Text } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { strFromU8, unzipSync } from 'fflate';
+import { render, type ReactiveControllerHost } from 'lit';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { userEvent } from 'vitest/browser';
 import { nameLengthMax } from '../base/limits.ts';
 import { titleLengthMax } from '../base/values.ts';
-import { placesMax } from '../bookings/booking-sheet.ts';
+import { placesMax, type Bookable } from '../bookings/booking-sheet.ts';
 import { questionLengthMax } from '../bookings/sign-up.ts';
+import { partsMax } from '../bookings/together.ts';
 import { guestLimits } from '../guests/limits.ts';
 import type { SpaceFile } from '../space/files/space-file.ts';
 import { showAtField, watchLengthLimits } from '../ui/length-limit.ts';
@@ -18,14 +21,18 @@ import { descriptionLengthMax } from '../workspace/model/description.ts';
 import { markdownOfFile } from './clipboard/formatted.ts';
 import { roomOnPage } from './clipboard/room-on-page.ts';
 import { commentLengthMax } from './comments/comments.ts';
+import { Selection } from './documents/bookings/selection.ts';
 import { datesOf } from './documents/dates/form-dates.ts';
 import { datesMax } from './documents/dates/series.ts';
 import { fitItems } from './documents/list-limits.ts';
 import { columnsMax, plainItem, rowsMax } from './documents/list.ts';
 import { pageLengthMax } from './documents/markdown-files.ts';
 import { headerRowMax } from './documents/table-layout.ts';
+import { nested } from './editor/list-nesting.ts';
 import { workbookOf } from './files/spreadsheets.ts';
 import { withAttachments } from './files/with-attachments.ts';
+import { filesMax } from './intake/archive.ts';
+import { Contents } from './intake/contents.ts';
 import { brought } from './intake/exports-of-others.testing.ts';
 import { labels } from './intake/label-words.ts';
 import { Parcel } from './intake/parcel.ts';
@@ -100,6 +107,55 @@ const limits: Record<string, () => Promise<void> | void> = {
   'a page, passed by a merge': () => {
     const text = 'x'.repeat(pageLengthMax + 1);
     expect(fragmentOf(text, new Map() as unknown as ImageShelf).textContent === text).toBe(true);
+  },
+  'levels of a list': () => {
+    const listOf = (levels: number): string[] =>
+      Array.from({ length: levels }, (_, level) => `${'  '.repeat(level)}- item`);
+    const deepen = (levels: number): string => {
+      const doc = Text.of([...listOf(levels), `${'  '.repeat(levels - 1)}- last`]);
+      return ChangeSet.of(nested(doc, doc.lines, doc.lines, true)!, doc.length)
+        .apply(doc)
+        .toString();
+    };
+    const drawn = (text: string) => fragmentOf(text, new Map() as unknown as ImageShelf);
+    expect(drawn(deepen(18)).querySelectorAll('ul')).toHaveLength(19);
+    expect(drawn(deepen(19)).querySelectorAll('ul')).toHaveLength(19);
+    expect(drawn([...listOf(19), `${'  '.repeat(19)}- merged`].join('\n')).textContent).toContain('merged');
+  },
+  'characters in a line': () => {
+    const drawn = (length: number) =>
+      fragmentOf(`${'**bold** '.padEnd(length, 'x')}\n\n**next**`, new Map() as unknown as ImageShelf);
+    expect(drawn(96_000).querySelectorAll('strong')).toHaveLength(2);
+    const past = drawn(96_001);
+    expect([past.querySelector('strong')?.textContent, past.textContent.slice(0, 9)]).toEqual([
+      'next',
+      '**bold** ',
+    ]);
+  },
+  'files in one import': async () => {
+    const contents = new Contents(() => Promise.resolve(undefined));
+    await contents.addAll(Array.from({ length: filesMax + 1 }, (_, n) => brought(`${String(n)}.md`, 'text')));
+    expect([contents.readable.size, contents.leftOut]).toEqual([
+      filesMax,
+      [{ path: `${String(filesMax)}.md`, reason: 'too-many' }],
+    ]);
+  },
+  'places booked together': () => {
+    const selection = new Selection({ requestUpdate: () => undefined } as ReactiveControllerHost);
+    const seats = { key: 'hall', kind: 'seats', title: 'Hall', places: 30 } as Bookable;
+    const bar = document.createElement('div');
+    const canBook = (): boolean => {
+      render(
+        selection.bar([seats], Infinity, () => undefined),
+        bar,
+      );
+      return !bar.querySelector('button')!.disabled;
+    };
+    for (let place = 1; place <= partsMax; place++) selection.toggle(seats, place);
+    expect(canBook()).toBe(true);
+    selection.toggle(seats, partsMax + 1);
+    expect([canBook(), selection.placesOf(seats)?.length]).toEqual([false, partsMax + 1]);
+    expect(bar.textContent).toContain(String(partsMax));
   },
   'cells in a table': () => {
     for (const rows of [1999, 2000]) {

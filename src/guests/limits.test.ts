@@ -1,15 +1,19 @@
 /**
  * Each limit of docs/limits.md that needs no screen, at its value and one past it (GUEST13). Only the new thing is
  * refused, and what exists can be read and cancelled. Limits that take long to reach are lowered.
- * src/app/limits.test.ts has the others.
+ * src/app/limits.test.ts has those that need a browser. Those that need a server or other constants are in
+ * `rooms.test.ts` and `mailboxes.test.ts` of the signaling server, `crowded.test.ts` and `many-devices.test.ts`.
  */
 import { expect, onTestFinished, test } from 'vitest';
 import { firstPageIdOf, type DocumentId } from '../base/ids.ts';
-import { mailboxPartsMax, resourcesMax } from '../base/limits.ts';
+import { mailboxPartsMax, resourcesMax, wishesMax } from '../base/limits.ts';
+import { fileBytesMax } from '../blobs/layout.ts';
 import { addBookable, placesMax, readBookings } from '../bookings/booking-sheet.ts';
 import { slotEdits } from '../bookings/dated-slots.ts';
+import { Bookings } from '../consensus/machine/bookings.ts';
 import { admit } from '../mailbox/admission.ts';
 import type { Put } from '../mailbox/messages.ts';
+import { MemoryBlob } from '../sim/year/file-store.ts';
 import { itemsOf, openAsGuest } from '../sim/year/guest.ts';
 import { addGuestDocuments, pollId, shiftsId } from '../sim/year/guests.ts';
 import type { Member } from '../sim/year/member.ts';
@@ -282,6 +286,50 @@ const limits: Record<string, () => Promise<unknown>> = {
     expect(board.toCSV()).toContain(note);
     board.deleteCard(card);
   }),
+
+  'requests in a space’s life': () => {
+    const bookings = new Bookings();
+    bookings.offer('boat', 1);
+    for (let n = 0; n < wishesMax; n++) bookings.want(String(n), 'boat', 1);
+    expect([bookings.decision(String(wishesMax - 1))?.state.type, bookings.hasRoom('boat')]).toEqual([
+      'taken',
+      false,
+    ]);
+    expect(bookings.want('more', 'boat', 1)).toMatchObject({ reason: 'full' });
+    expect(bookings.confirmed()).toHaveLength(1);
+    bookings.cancel('0');
+    expect(bookings.confirmed()).toEqual([]);
+    return Promise.resolve();
+  },
+
+  'a file, and the files on a device': () =>
+    inClub(async ({ ana }) => {
+      const { id } = await ana.files.add(new MemoryBlob(new Uint8Array(10)));
+      const huge = Object.defineProperty(new Blob([]), 'size', { value: fileBytesMax + 1 });
+      await expect(ana.files.add(huge)).rejects.toMatchObject({ reason: 'too-large' });
+      ana.disk.isFull = true;
+      await expect(ana.files.add(new MemoryBlob(new Uint8Array(20)))).rejects.toMatchObject({
+        reason: 'no-room',
+      });
+      expect([ana.files.list().length, (await ana.files.get(id)?.blob())?.size]).toEqual([1, 10]);
+    }),
+
+  'a file on the server': () =>
+    inClub(async ({ ana, bo }, world) => {
+      const most = world.host.fileBytesMax;
+      await bo.runtime.close();
+      const add = (bytes: number) => ana.files.add(new MemoryBlob(new Uint8Array(bytes)));
+      const [fitting, larger] = [await add(most), await add(most + 1)];
+      await world.sleep(10_000);
+      await ana.runtime.close();
+      await bo.visit();
+      await bo.mailbox.sync();
+      expect((await bo.files.get(fitting.id)?.blob())?.size).toBe(most);
+      expect(bo.files.get(larger.id)?.status.local).toBeOneOf(['waiting', 'absent']);
+      await ana.visit();
+      await world.sleep(10_000);
+      expect((await bo.files.get(larger.id)?.blob())?.size).toBe(most + 1);
+    }),
 
   'a full server': withLink(shiftsId, {}, async club => {
     const { world, pia, open, settle } = club;

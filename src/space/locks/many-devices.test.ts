@@ -1,0 +1,42 @@
+/** The limit on devices that stay when access changes (docs/limits.md). It is lowered here, so that a test reaches it. */
+import { afterAll, expect, test, vi } from 'vitest';
+
+// Test files share their modules: this one loads them afresh, and so does the next.
+vi.resetModules();
+vi.doMock(import('../../base/limits.ts'), async original => ({
+  ...(await original()),
+  lockDevicesMax: 2 as 512,
+}));
+const { Scene } = await import('../history/scene.testing.ts');
+afterAll(() => {
+  vi.doUnmock(import('../../base/limits.ts'));
+  vi.resetModules();
+});
+
+test(
+  '[GUEST13] one device too many refuses the change of access, and everyone goes on',
+  { tags: 'rest' },
+  () => {
+    const scene = new Scene();
+    const { world, ana } = scene;
+    return world.run(async () => {
+      await ana.open();
+      const others = [await scene.join('Bo'), await scene.join('Cy')];
+      for (const { page } of others) {
+        page.replace(0, 0, 'a');
+        await scene.settle();
+      }
+      const stay = others.map(({ runtime }) => runtime.replica.deviceId);
+      expect(await ana.runtime.locks.lock({ stay, name: 'Ana' })).toMatchObject({
+        ok: false,
+        reason: 'too-many',
+      });
+      for (const { page } of others) {
+        page.replace(0, 0, 'b');
+        await scene.settle();
+      }
+      expect(ana.page.text()).toBe('bbaa');
+      expect(await ana.runtime.locks.lock({ stay: stay.slice(1), name: 'Ana' })).toEqual({ ok: true });
+    });
+  },
+);

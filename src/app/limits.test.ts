@@ -134,7 +134,13 @@ const limits: Record<string, () => Promise<void> | void> = {
   },
   'files in one import': async () => {
     const contents = new Contents(() => Promise.resolve(undefined));
-    await contents.addAll(Array.from({ length: filesMax + 1 }, (_, n) => brought(`${String(n)}.md`, 'text')));
+    await contents.addAll(
+      Array.from({ length: filesMax + 1 }, (_, n) => ({
+        path: `${String(n)}.md`,
+        size: 1,
+        read: () => Promise.resolve(new Blob(['x'])),
+      })),
+    );
     expect([contents.readable.size, contents.leftOut]).toEqual([
       filesMax,
       [{ path: `${String(filesMax)}.md`, reason: 'too-many' }],

@@ -4,7 +4,13 @@ import { describe, expect, test } from 'vitest';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { concatBytes, fromHex, toBase64Url, toHex } from './bytes.ts';
 import { deviceIdOf, firstPageIdOf, replicaIdOf } from './ids.ts';
-import { decodeLinkFragment, encodeLinkFragment, secretBytes, spaceKeysOf } from './space-keys.ts';
+import {
+  decodeLinkFragment,
+  drawLinkSeed,
+  encodeLinkFragment,
+  secretBytes,
+  spaceKeysOf,
+} from './space-keys.ts';
 
 /** 00 01 02 … 1f. */
 const secret = Uint8Array.from({ length: secretBytes }, (_, i) => i);
@@ -122,4 +128,23 @@ describe('the fragment of an invitation', () => {
 
 test('hex gives back what it was given', () => {
   expect(toHex(fromHex('00ff10'))).toBe('00ff10');
+});
+
+test('no link of a space ends in a character that chat apps cut off', () => {
+  const bytes = (length: number) => fc.uint8Array({ minLength: length, maxLength: length });
+  const { spaceId } = spaceKeysOf(nobleCrypto, secret);
+  fc.assert(
+    fc.property(bytes(secretBytes), fc.infiniteStream(bytes(16)), fc.nat(300), (key, draws, generation) => {
+      const seed = drawLinkSeed(() => draws.next().value as Uint8Array);
+      const locks = [
+        undefined,
+        { spaceId },
+        { spaceId, seed },
+        { spaceId, generation },
+        { spaceId, seed, generation },
+      ];
+      for (const locked of locks) expect(encodeLinkFragment(key, locked)).toMatch(/[^-_]$/);
+    }),
+    { numRuns: 500 },
+  );
 });

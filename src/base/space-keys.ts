@@ -97,6 +97,17 @@ export function encodeLinkFragment(secret: Uint8Array, locked?: LockedLink): str
   return toBase64Url(concatBytes(head, fromHex(spaceId), secret, seed ?? new Uint8Array(), tail));
 }
 
+/**
+ * Chat apps cut a final `-` or `_` off a link. Only an editing link under a lock can end so, since only its bytes fill
+ * their last character. That character holds the seed's last six bits.
+ */
+export function drawLinkSeed(draw: () => Uint8Array): Uint8Array {
+  for (;;) {
+    const seed = draw();
+    if (!/[-_]$/.test(toBase64Url(seed.subarray(-3)))) return seed;
+  }
+}
+
 export interface SpaceLink {
   readonly secret: Uint8Array<ArrayBuffer>;
   readonly locked?: LockedLink;

@@ -5,7 +5,7 @@
  */
 import { toBase64Url, toHex } from '../../base/bytes.ts';
 import { isReplaced, type Keyring } from '../../base/keyring.ts';
-import { encodeLinkFragment } from '../../base/space-keys.ts';
+import { drawLinkSeed, encodeLinkFragment } from '../../base/space-keys.ts';
 import type { EarlierKey } from '../../mailbox/handover.ts';
 import type { ReplicaDriver, Shown } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
@@ -233,7 +233,8 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   }
   /** The seed of this device's editing link. The first call makes the link. */
   #ownSeed(): Uint8Array {
-    const ownSeed = this.#keyring.ownSeed ?? toBase64Url(this.#host.platform.randomBytes(lockKeyBytes));
+    const ownSeed =
+      this.#keyring.ownSeed ?? toBase64Url(drawLinkSeed(() => this.#host.platform.randomBytes(lockKeyBytes)));
     if (ownSeed !== this.#keyring.ownSeed) this.#change(keyring => ({ ownSeed, ...keyring }));
     const { driver } = this.#host;
     const { locks = [], links } = driver.replica.gate?.access ?? {};

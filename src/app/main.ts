@@ -45,5 +45,9 @@ async function main(): Promise<void> {
 
 main().catch((error: unknown) => {
   console.error(error);
-  root.textContent = 'Peerloom did not load completely. Reload the page to try again.';
+  // Every browser that the build targets has this. An older one cannot parse the screens that would say so.
+  root.textContent =
+    'canParse' in URL
+      ? 'Peerloom did not load completely. Reload the page to try again.'
+      : 'This browser is too old for Peerloom. Update it, or on an iPhone or iPad update the system to iOS 18.4 or newer.';
 });

@@ -61,6 +61,14 @@ export interface NewsEntry {
 const excerptLength = 160;
 const excerpt = (text: string): string => text.slice(0, excerptLength).replace(/[\ud800-\udbff]$/, '');
 
+/** A mention quotes its whole line up to this length, and of a longer one the part around it. */
+const lineLengthMax = 400;
+function lineAround(line: string, at: number): string {
+  const from = Math.max(0, Math.min(at - 100, line.length - lineLengthMax));
+  const part = line.slice(from, from + lineLengthMax).replace(/^[\udc00-\udfff]|[\ud800-\udbff]$/g, '');
+  return `${from > 0 ? '…' : ''}${part}${from + lineLengthMax < line.length ? '…' : ''}`;
+}
+
 /** Who wrote a batch, and when. */
 export interface Writing {
   readonly by: DeviceId | undefined;
@@ -228,7 +236,7 @@ export class Finder {
       .flatMap(({ from, shown }) =>
         this.#mentions(shown.text).map(offset => ({
           at: from + shown.toStored(offset, offset + 1).from,
-          line: excerpt(shown.text.slice(Math.max(0, offset - 60))),
+          line: lineAround(shown.text, offset),
         })),
       )
       .flatMap(({ at, line }): NewsEntry[] => {

@@ -171,3 +171,13 @@ test('news says which slot a guest asked for, changed and cancelled, and forgets
   sheet.transact(() => markRemoved(document, id));
   expect(found()).toEqual([]);
 });
+
+test('a mention quotes its whole line, also what is typed after it was found', () => {
+  const { ana, found } = club();
+  const page = ana.pageOf(pageId);
+  const start = 'For the big summer party at the boat house, with all the neighbours from the street: @Bo';
+  page.replace(0, 0, `Plan\n${start}`);
+  expect(found()).toEqual([`mention ${start}`]);
+  page.replace(page.text().length, page.text().length, ' brings bread.\nNext line');
+  expect(found()).toEqual([`mention ${start} brings bread.`]);
+});

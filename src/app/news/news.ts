@@ -206,7 +206,13 @@ export class News {
       ...withChanges(found.filter(({ id }) => !known.has(id) && known.add(id))),
       ...notices.filter(one => !isAmong(one, this.entries)),
     ];
-    const entries = [...this.entries, ...fresh]
+    // A mention is found as soon as its name is typed, and its line goes on after that.
+    const mentions = new Map(found.flatMap(entry => (entry.type === 'mention' ? [[entry.id, entry]] : [])));
+    const withPresentLine = (entry: NewsEntry): NewsEntry => ({
+      ...(mentions.get(entry.id) ?? entry),
+      wallMs: entry.wallMs,
+    });
+    const entries = [...this.entries.map(withPresentLine), ...fresh]
       .filter((entry, at, every) =>
         entry.type === 'notice' ? isAmong(entry, notices) : !isCovered(entry, at, every),
       )
@@ -298,7 +304,7 @@ export class News {
     if (json !== this.#json) keepChoice(this.#key, json);
     this.#json = keptChoice(this.#key) ?? json;
     const shownOf = ({ changed, entries }: Stored): string =>
-      [...changed, ...entries.map(({ id }) => id)].join();
+      [...changed, ...entries.flatMap(({ id, text }) => [id, text])].join();
     if (isLoaded || shownOf(before) !== shownOf(this.#state)) this.#notify(fresh);
   }
   #notify(fresh: readonly NewsEntry[]): void {

@@ -4,8 +4,8 @@
  * A guest who comes by an invitation may type before they have seen or looked at the page. The
  * caret is then at the very beginning, which in Markdown is before the mark of the heading, and
  * they would write `quick# Plan`. The same happens to a person whose caret is in an empty page when
- * others begin to write there. Until they choose a place, what they type or paste becomes a
- * paragraph at the end.
+ * others begin to write there. Until they choose a place, their caret waits at the end, and what
+ * they type or paste becomes a paragraph there.
  *
  * If a caret stands at the beginning of some words, and lines come in just before these words, the
  * caret moves on with them.
@@ -25,18 +25,37 @@ const beginnings = new Set(['Enter', 'Dead', 'Process', 'Unidentified']);
 
 class Placed {
   #isPlaced: boolean;
+  #isDestroyed = false;
 
-  constructor(isPlaced: boolean) {
+  constructor(view: EditorView, isPlaced: boolean) {
     this.#isPlaced = isPlaced;
+    this.#leaveTitle(view);
+  }
+  destroy(): void {
+    this.#isDestroyed = true;
   }
 
-  update({ startState, transactions }: ViewUpdate): void {
+  /** It does not follow the end afterwards, since each move is sent to everyone. */
+  #leaveTitle(view: EditorView): void {
+    if (this.#isPlaced) return;
+    // No transaction can be dispatched during an update.
+    queueMicrotask(() => {
+      const { doc, selection } = view.state;
+      const { head } = selection.main;
+      const isInTitle = doc.lines > 1 ? head <= doc.line(1).to : head === 0 && doc.length > 0;
+      if (isInTitle && !this.#isPlaced && !this.#isDestroyed)
+        view.dispatch({ selection: { anchor: doc.length }, annotations: Transaction.remote.of(true) });
+    });
+  }
+
+  update({ startState, transactions, docChanged, view }: ViewUpdate): void {
     for (const transaction of transactions) {
       if (!isRemote(transaction))
         this.#isPlaced ||= transaction.docChanged || transaction.selection !== undefined;
       // A place in an empty page does not count as chosen.
       else if (transaction.docChanged && isBlank(startState.doc)) this.#isPlaced = false;
     }
+    if (docChanged) this.#leaveTitle(view);
   }
 
   key({ key, ctrlKey, metaKey, altKey }: KeyboardEvent, view: EditorView): void {
@@ -65,7 +84,7 @@ class Placed {
 }
 
 const placedOn = (page: PageSession) =>
-  ViewPlugin.define(() => new Placed(page.isNewHere !== true), {
+  ViewPlugin.define(view => new Placed(view, page.isNewHere !== true), {
     eventHandlers: {
       keydown(event, view) {
         this.key(event, view);

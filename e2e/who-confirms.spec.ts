@@ -37,7 +37,7 @@ test('[VOTE12] five tabs choose a majority, and go on when its leader is cut off
   await button(ana.page, 'Save').click();
   await expect.poll(async () => (await ana.group())?.voters.length, { timeout: 120_000 }).toBe(3);
   for (const one of all) await one.decides(3);
-  await expect(ana.page.getByText('Pending:')).toHaveCount(0);
+  await expect(ana.page.getByText('takes over once')).toHaveCount(0);
 
   const cut = await leaderOf(all);
   const others = all.filter(one => one !== cut);
@@ -68,7 +68,7 @@ test('[VOTE12] beside faf9f73f: a handover, a pending choice, a reply, a late re
   await button(page, 'Save').click();
   await expect.poll(() => old.leads()).toBe(true);
   await expect(main(page)).toContainText(
-    'Pending: the choice applies once Old is online with the latest version',
+    'Old confirms bookings now. The new choice applies once Old is online with the latest version',
   );
 
   // Only the older writer takes the answer in.
@@ -97,7 +97,9 @@ test('[VOTE12] beside faf9f73f: a handover, a pending choice, a reply, a late re
   await page.getByText('Can’t wait?').click();
   await look(page, 'handover');
   await button(page, 'Hand over to me').click();
-  await expect(main(page)).toContainText('Pending: Ana confirms after being online together with Old');
+  await expect(main(page)).toContainText(
+    'Old confirms bookings now. Ana takes over after being online together with Old',
+  );
   await expect(ana.wish('Monday')).toContainText('Requested');
   await button(page, 'Take over…').click();
   await button(page, 'Confirm here from now on').click();

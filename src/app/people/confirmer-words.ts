@@ -33,17 +33,22 @@ export const words = {
       'Any one of them can fail. If all three leave, two must be online together again.',
     ),
   },
+  confirmsNow: (now: string, count: number): string =>
+    t('confirmer.confirmsNow', '{now} {count, plural, one {confirms} other {confirm}} bookings now.', {
+      now,
+      count,
+    }),
   pendingMajority: {
     leader: (now: string, count: number): string =>
       t(
         'confirmer.pendingMajority.leader',
-        'Pending: a majority confirms once {now} {count, plural, one {is} other {are}} online with the latest version of Peerloom.',
+        'A majority takes over once {now} {count, plural, one {is} other {are}} online with the latest version of Peerloom.',
         { now, count },
       ),
     meeting: (now: string): string =>
       t(
         'confirmer.pendingMajority.meeting',
-        'Pending: a majority confirms once {now} and two more devices have been online together for a minute.',
+        'A majority takes over once {now} and two more devices have been online together for a minute.',
         { now },
       ),
   },
@@ -51,20 +56,19 @@ export const words = {
     leader: (now: string, next: string): string =>
       t(
         'confirmer.pendingPerson.leader',
-        'Pending: {next} confirms after being online together with {now}, who needs the latest version of Peerloom.',
+        '{next} takes over after being online together with {now}, who needs the latest version of Peerloom.',
         { next, now },
       ),
     meeting: (now: string, next: string): string =>
-      t(
-        'confirmer.pendingPerson.meeting',
-        'Pending: {next} confirms after being online together with {now}.',
-        { next, now },
-      ),
+      t('confirmer.pendingPerson.meeting', '{next} takes over after being online together with {now}.', {
+        next,
+        now,
+      }),
   },
   pendingUpdate: (now: string, count: number): string =>
     t(
       'confirmer.pendingUpdate',
-      'Pending: the choice applies once {now} {count, plural, one {is} other {are}} online with the latest version of Peerloom.',
+      'The new choice applies once {now} {count, plural, one {is} other {are}} online with the latest version of Peerloom.',
       { now, count },
     ),
 } as const;

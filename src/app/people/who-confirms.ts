@@ -27,10 +27,11 @@ function pendingSentence(session: SpaceSession, { choice, voters, pending }: Con
   const ownerOf = (deviceId: DeviceId) => nameOf(directory.resolve({ deviceId, name: '', colour: 1 }).name);
   const names = voters.length === 0 ? [nameOf('')] : [...new Set(voters.map(ownerOf))];
   const now = wholeListOf(names);
-  if (choice === 'majority') return words.pendingMajority[pending](now, names.length);
+  const first = words.confirmsNow(now, names.length);
+  if (choice === 'majority') return `${first} ${words.pendingMajority[pending](now, names.length)}`;
   return voters.every(voter => directory.isSame(voter, choice))
-    ? words.pendingUpdate(now, names.length)
-    : words.pendingPerson[pending](now, ownerOf(choice));
+    ? `${first} ${words.pendingUpdate(now, names.length)}`
+    : `${first} ${words.pendingPerson[pending](now, ownerOf(choice))}`;
 }
 
 export function pendingLine(session: SpaceSession): TemplateResult | typeof nothing {

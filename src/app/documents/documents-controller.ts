@@ -261,10 +261,15 @@ export class DocumentsController {
 
   #viewOf(session: SpaceSession, { name, documents, removed }: Catalogue): DocumentsView {
     const shown = this.#listOf(session, documents, this.view?.documents);
-    const gone = this.#listOf(session, removed, this.view?.removed);
+    // Nothing of it could be restored.
+    const restorable = removed.filter(entry => !isBlankFirstPage(session, entry));
+    const gone = this.#listOf(session, restorable, this.view?.removed);
     this.#written.clear();
     const usual = shown.find(({ documentId }) => documentId === this.#usualId) ?? shown[0];
-    const wanted = this.#currentId ?? usual?.documentId ?? session.firstPage;
+    const isDropped = (id: DocumentId | undefined): boolean =>
+      removed.some(entry => entry.documentId === id && !restorable.includes(entry));
+    const wanted =
+      (isDropped(this.#currentId) ? undefined : this.#currentId) ?? usual?.documentId ?? session.firstPage;
     const isWanted = ({ documentId }: ListedDocument): boolean => documentId === wanted;
     const known = shown.find(isWanted) ?? gone.find(isWanted);
     return {
@@ -343,8 +348,16 @@ export class DocumentsController {
     if (session === undefined || content === undefined) return;
     const documentId = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));
     content.begin(session.valuesOf(documentId));
+    const replacesPage = kind !== 'page' && this.#isUntouched(session);
     session.catalogue.transact(document => addDocument(document, documentId, kind, ''));
+    if (replacesPage) this.#remove(session.firstPage);
     this.open(documentId);
+  }
+  /** The space has only the empty page that it began with, and nobody else has come or is awaited. */
+  #isUntouched(session: SpaceSession): boolean {
+    const [first, second] = this.view?.documents ?? [];
+    const isAlone = session.awaitedSince === undefined && session.status().devices.length === 0;
+    return isAlone && first !== undefined && second === undefined && isBlankFirstPage(session, first);
   }
 
   open(documentId: DocumentId): void {
@@ -394,6 +407,12 @@ export class DocumentsController {
     this.#place(documentId, documents[step < 0 ? to : to + 1]?.documentId);
   }
 }
+
+/** The page that a space begins with, if nobody has ever written on it or named it. */
+const isBlankFirstPage = (session: SpaceSession, { documentId, title }: CatalogueEntry): boolean =>
+  documentId === session.firstPage &&
+  title === '' &&
+  [...session.page.crdt().tree.agents.all()].every(({ end }) => end === 0);
 
 /** Whether the views look the same. Lists that look the same are the same object. */
 function isSame(a: DocumentsView, b: DocumentsView): boolean {

@@ -7,6 +7,10 @@ import { icon, icons as first } from './icons.ts';
 export const icons = {
   ...first,
   check: icon(svg`<path d="M20 6 9 17l-5-5"/>`),
+  down: icon(svg`<path d="m6 9 6 6 6-6"/>`),
+  next: icon(svg`<path d="m9 6 6 6-6 6"/>`),
+  maybe: icon(svg`<path d="M4 14c2.5-5.5 5.5-5 8-2s5.5 3.5 8-2"/>`),
+  star: icon(svg`<path d="m12 3 2.8 6 6.2.7-4.7 4.3 1.3 6.4-5.6-3.2-5.6 3.2 1.3-6.4L3 9.7 9.2 9z"/>`),
   network: icon(
     svg`<circle cx="5" cy="6" r="2.4"/><circle cx="19" cy="6" r="2.4"/><circle cx="12" cy="19" r="2.4"/><path d="M7.4 6h9.2"/><path d="m6.2 8.2 4.7 8.6"/><path d="m17.8 8.2-4.7 8.6"/>`,
   ),

@@ -1,13 +1,22 @@
-/** A native dialog in the look of the rest. */
+/**
+ * A native dialog in the look of the rest, and a sheet at the bottom of a phone. Its buttons, in `.choices`, stay in
+ * sight while the rest scrolls. `--covered` and `--visible` come from `showModal`, for a keyboard that covers the page.
+ */
 import { css } from 'lit';
 
 export const dialogStyles = css`
   dialog {
+    --gutter: 24px;
+    --foot: 24px;
+    bottom: var(--covered, 0px);
     width: 480px;
     max-width: calc(100vw - 32px);
-    max-height: calc(100dvh - 32px);
-    padding: 12px 24px 24px;
+    max-height: calc(var(--visible, 100dvh) - 32px);
+    padding: 12px var(--gutter) var(--foot);
     overflow-y: auto;
+    overscroll-behavior: contain;
+    /* A field that gets the focus is not left under the buttons. */
+    scroll-padding-bottom: 120px;
     border: 1px solid var(--line);
     border-radius: var(--radius-2);
     background: var(--paper);
@@ -22,17 +31,31 @@ export const dialogStyles = css`
   dialog::backdrop {
     background: light-dark(oklch(0.27 0.02 60 / 0.28), oklch(0.1 0.01 60 / 0.6));
   }
+  dialog > h2,
+  :where(.head) > h2 {
+    font: 600 20px/26px var(--read);
+    overflow-wrap: anywhere;
+  }
   dialog > h2 {
     margin: 12px 0 8px;
-    font-size: 18px;
-    line-height: 24px;
   }
-  .choices {
+  /* It has to be the last thing in the dialog. */
+  dialog .choices {
+    position: sticky;
+    bottom: calc(-1 * var(--foot));
+    z-index: 1;
     display: flex;
     flex-wrap: wrap;
+    align-items: center;
     justify-content: flex-end;
     gap: 8px;
-    margin-top: 16px;
+    margin: 16px calc(-1 * var(--gutter)) calc(-1 * var(--foot));
+    padding: 12px var(--gutter) 16px;
+    border-top: 1px solid var(--line);
+    background: var(--paper);
+  }
+  .choices .button {
+    white-space: normal;
   }
   .head {
     display: flex;
@@ -51,5 +74,23 @@ export const dialogStyles = css`
   }
   .close:hover {
     color: var(--ink);
+  }
+  @media (max-width: 699px) {
+    dialog {
+      --gutter: 16px;
+      --foot: 20px;
+      min-width: 100vw;
+      max-width: 100vw;
+      max-height: calc(var(--visible, 100dvh) - 16px);
+      margin-bottom: 0;
+      border-width: 1px 0 0;
+      border-radius: 16px 16px 0 0;
+    }
+    dialog .choices {
+      padding-bottom: max(12px, env(safe-area-inset-bottom));
+    }
+    .choices .primary {
+      flex-grow: 1;
+    }
   }
 `;

@@ -27,16 +27,26 @@ export const documentStyles = css`
     font: 600 32px/40px var(--read);
     letter-spacing: -0.012em;
   }
-  .top {
+  /* Below the title, which has its row to itself. */
+  .tools {
     display: flex;
     align-items: center;
     gap: 8px;
+    margin-top: 4px;
+    color: var(--ink-2);
   }
-  .top .name {
+  .tools > :first-child {
     flex: 1;
     min-width: 0;
   }
-  .top [aria-pressed='true'] {
+  .tools ws-menu {
+    min-width: 32px;
+    min-height: 32px;
+    justify-content: center;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+  }
+  .tools [aria-pressed='true'] {
     border-color: var(--thread);
     background: var(--thread-soft);
   }
@@ -109,25 +119,6 @@ export const documentStyles = css`
     .description {
       min-height: 44px;
     }
-  }
-  .own-name {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 4px 12px;
-    margin-top: 16px;
-    color: var(--ink-2);
-  }
-  .own-name textarea {
-    flex: 1 1 8em;
-    min-width: 0;
-    min-height: 44px;
-    padding: 4px 10px;
-    border: 1px solid var(--line-control);
-    border-radius: var(--radius);
-    background: var(--sheet);
-    color: var(--ink);
-    font-size: 16px;
   }
   .trash {
     margin-top: 16px;
@@ -204,7 +195,7 @@ export const documentStyles = css`
   }
   @media (max-width: 699px) {
     .sheet {
-      padding-block: 24px 64px;
+      padding: 24px 16px 64px;
     }
     .name {
       font-size: 27px;

@@ -23,6 +23,8 @@ export const styles = css`
     position: fixed;
     inset: auto;
     min-width: 176px;
+    max-width: calc(100vw - 8px);
+    max-height: calc(100dvh - 8px);
     margin: 0;
     padding: 4px;
     border: 1px solid var(--line);
@@ -33,6 +35,25 @@ export const styles = css`
   }
   [popover]:focus {
     outline: none;
+  }
+  * + [role='group'] {
+    margin-top: 4px;
+    border-top: 1px solid var(--line);
+  }
+  p {
+    padding: 8px 10px 2px;
+    color: var(--ink-3);
+    font-size: 13px;
+    font-weight: 600;
+  }
+  small {
+    margin-inline-start: auto;
+    padding-inline-start: 12px;
+    color: var(--ink-2);
+    font-size: 13px;
+  }
+  small::after {
+    content: attr(data-text);
   }
   [role='menuitem'] {
     display: flex;

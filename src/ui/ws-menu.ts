@@ -1,7 +1,7 @@
 /**
  * A button and its menu: native popover, arrow keys, Escape. The children are the button's face.
  */
-import { LitElement, html, type TemplateResult } from 'lit';
+import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { base } from './base.styles.ts';
 import { styles } from './ws-menu.styles.ts';
@@ -13,8 +13,18 @@ export interface MenuItem {
   /** Removes something. */
   readonly removes?: boolean;
   readonly disabled?: boolean;
+  /** The present value of a setting, or the type of a file. */
+  readonly detail?: string;
+  /** The heading above it. A menu that can have more than six items has groups. */
+  readonly group?: string;
   readonly run: () => void;
 }
+
+export const inGroup = (group: string, items: readonly MenuItem[]): MenuItem[] =>
+  items.map(item => ({ ...item, group }));
+
+/** With fewer items, headings would be in the way. */
+const ungroupedMax = 6;
 
 /** Distance to the button and to the edge of the window, in pixels. */
 const gap = 4;
@@ -40,7 +50,9 @@ export class WsMenu extends LitElement {
     const { left, right, top, bottom } = this.trigger.getBoundingClientRect();
     const { offsetWidth: width, offsetHeight: height } = this.menu;
     const x = left + width + gap > innerWidth ? right - width : left;
-    const y = bottom + gap + height > innerHeight ? top - gap - height : bottom + gap;
+    const fitsAbove = top - gap - height >= gap;
+    const below = Math.min(bottom + gap, innerHeight - gap - height);
+    const y = below < bottom && fitsAbove ? top - gap - height : below;
     Object.assign(this.menu.style, {
       left: `${String(Math.max(gap, x))}px`,
       top: `${String(Math.max(gap, y))}px`,
@@ -97,6 +109,33 @@ export class WsMenu extends LitElement {
     item.run();
   }
 
+  #item(item: MenuItem): TemplateResult {
+    return html`<button
+      type="button"
+      role="menuitem"
+      tabindex="-1"
+      class=${item.removes === true ? 'removes' : ''}
+      aria-description=${item.detail ?? nothing}
+      ?disabled=${item.disabled === true}
+      @click=${() => this.#choose(item)}
+    >
+      ${item.icon}${item.label}${item.detail && html`<small aria-hidden="true" data-text=${item.detail}></small>`}
+    </button>`;
+  }
+
+  /** In the order of each group's first item. */
+  #groups(items: readonly MenuItem[]): unknown {
+    return [...new Set(items.map(({ group }) => group))].map(group => {
+      const buttons = items.filter(item => item.group === group).map(item => this.#item(item));
+      return group === undefined
+        ? buttons
+        : html`<div role="group" aria-label=${group}>
+            <p aria-hidden="true">${group}</p>
+            ${buttons}
+          </div>`;
+    });
+  }
+
   override render(): TemplateResult {
     const { items } = this;
     const shown = !this.open ? [] : typeof items === 'function' ? items() : items;
@@ -120,19 +159,7 @@ export class WsMenu extends LitElement {
         @toggle=${(event: ToggleEvent) => this.#toggled(event)}
         @keydown=${(event: KeyboardEvent) => this.#key(event)}
       >
-        ${shown.map(
-          item =>
-            html`<button
-              type="button"
-              role="menuitem"
-              tabindex="-1"
-              class=${item.removes === true ? 'removes' : ''}
-              ?disabled=${item.disabled === true}
-              @click=${() => this.#choose(item)}
-            >
-              ${item.icon}${item.label}
-            </button>`,
-        )}
+        ${shown.length > ungroupedMax ? this.#groups(shown) : shown.map(item => this.#item(item))}
       </div>`;
   }
 }

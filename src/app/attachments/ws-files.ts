@@ -26,9 +26,6 @@ class WsFiles extends LitElement {
       dialog {
         width: 680px;
       }
-      h2 {
-        font-size: 18px;
-      }
       .bar,
       label {
         display: flex;

@@ -3,15 +3,7 @@ import { css } from 'lit';
 export const styles = css`
   dialog {
     width: 560px;
-    padding-bottom: 0;
     overflow-wrap: anywhere;
-  }
-  .choices {
-    position: sticky;
-    bottom: 0;
-    margin: 0;
-    padding: 16px 0 24px;
-    background: var(--paper);
   }
   ol {
     margin: 8px 0;

@@ -52,14 +52,8 @@ export const styles = css`
     font-size: 13px;
     line-height: 18px;
   }
-  .actions {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: 16px;
-    margin-top: 16px;
-  }
-  .actions p {
+  .choices p:not(:empty) {
+    flex: 1 1 200px;
     color: var(--ink-2);
     font-size: 14px;
   }

@@ -124,7 +124,7 @@ export class WsExport extends LitElement {
         })}
       </fieldset>
       <p class="quiet">${words.about}</p>
-      <div class="actions">
+      <div class="choices">
         <p role="status">${this.said}</p>
         <button type="button" class="button primary" @click=${() => void this.#save()}>
           ${icons.download}${words.save}

@@ -98,9 +98,6 @@ export const styles = css`
   .reason {
     color: var(--ink);
   }
-  .choices {
-    align-items: center;
-  }
   .count {
     flex: 1 0 auto;
   }
@@ -109,9 +106,6 @@ export const styles = css`
     white-space: normal;
   }
   @media (max-width: 699px) {
-    dialog {
-      padding: 8px 16px 20px;
-    }
     /* The dialog scrolls as a whole. */
     .devices {
       max-height: none;

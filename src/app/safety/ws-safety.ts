@@ -8,6 +8,7 @@ import { deviceOf } from '../../space/locks/lock-state.ts';
 import { fingerprintOf } from '../../space/recovery/code.ts';
 import { recoverableUntilMs } from '../../space/recovery/outlook.ts';
 import { PairingFailure } from '../../space/recovery/pairing.ts';
+import { icons } from '../../ui/all-icons.ts';
 import { showModal } from '../../ui/back.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
@@ -52,9 +53,11 @@ const styles = css`
     margin: 0;
     color: var(--ink-2);
   }
-  /* The recommended step has a row of its own, above the others. */
-  .actions .break {
-    flex-basis: 100%;
+  .recommended {
+    margin-top: 16px;
+    padding: 6px 14px 14px;
+    border-radius: var(--radius-2);
+    background: var(--thread-soft);
   }
   dialog p + p {
     margin-top: 8px;
@@ -228,13 +231,19 @@ export class WsSafety extends LitElement {
       bring: () => this.#run(bringSpaces),
       lost: () => this.#run(reportLostDevice),
     };
-    const offered = (['mailbox', 'code', 'add', 'bring', 'lost'] as const)
-      .filter(name => name !== 'mailbox' || canUseMailbox)
-      .toSorted((a, b) => Number(b === next) - Number(a === next));
-    const button = (name: keyof typeof steps): TemplateResult =>
-      html`<button type="button" class="button ${name === next ? 'primary' : ''}" @click=${steps[name]}>
-          ${actions[name === 'code' && key !== undefined ? 'replace' : name]}</button
-        >${name === next ? html`<span class="break"></span>` : nothing}`;
+    const others = (['mailbox', 'code', 'add', 'bring', 'lost'] as const).filter(
+      name => name !== next && (name !== 'mailbox' || canUseMailbox),
+    );
+    const labelOf = (name: keyof typeof steps): string =>
+      actions[name === 'code' && key !== undefined ? 'replace' : name];
+    const step = (name: keyof typeof steps): TemplateResult =>
+      html`<li><button type="button" @click=${steps[name]}>${labelOf(name)}${icons.next}</button></li>`;
+    const recommended =
+      next &&
+      html`<div class="recommended">
+        <p><b>${words.next.title}</b> ${words.next[next]}</p>
+        <button type="button" class="button primary" @click=${steps[next]}>${labelOf(next)}</button>
+      </div>`;
     const rows = [
       [facts.thisDevice, deviceLabel(runtime && ownKind(runtime.platform), session.deviceId)],
       [facts.devices, facts.copies(devices.length, current.length)],
@@ -253,8 +262,10 @@ export class WsSafety extends LitElement {
     const code = key && runtime && [[facts.code, coverageOf({ runtime, mailbox: session.mailbox }, key)]];
     const [strong, rest] = words.verdict[verdict];
     return html`<p><b class=${verdict === 'safe' ? 'safe' : 'waiting'}>${strong}</b> ${rest}</p>
-      ${code && factList(code)} ${next && html`<p><b>${words.next.title}</b> ${words.next[next]}</p>`}
-      <div class="actions">${repeat(offered, name => name, button)}</div>
+      ${code && factList(code)} ${recommended}
+      <ul class="steps">
+        ${repeat(others, name => name, step)}
+      </ul>
       <details>
         <summary>${facts.title}</summary>
         ${factList(rows)}

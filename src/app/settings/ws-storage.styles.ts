@@ -52,10 +52,34 @@ export const styles = css`
     padding: 0;
     list-style: none;
   }
-  label.button {
+  .steps {
+    display: block;
+    margin-top: 12px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-2);
+  }
+  .steps li + li {
+    border-top: 1px solid var(--line-soft);
+  }
+  .steps :is(button, label) {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 12px;
+    width: 100%;
+    min-height: 44px;
+    padding: 4px 14px;
+    border-radius: var(--radius-2);
+    text-align: start;
     cursor: pointer;
   }
-  label.button:focus-within {
+  .steps :is(button, label):hover {
+    background: var(--line-soft);
+  }
+  .steps :is(.icon, :disabled) {
+    color: var(--ink-3);
+  }
+  .steps label:focus-within {
     outline: 2px solid var(--thread);
     outline-offset: 2px;
   }

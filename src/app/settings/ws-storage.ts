@@ -215,31 +215,34 @@ export class WsStorage extends LitElement {
           : nothing
       }
       ${reading?.isProtected === false && isSafariTab() ? html`<p>${words.sevenDays}</p>` : nothing}
-      <div class="actions">
-        <button
-          type="button"
-          class="button"
-          ?disabled=${this.busy}
-          @click=${() => {
-            this.#save(progress => session.storage.wholeSpace(progress), words.backupName, true);
-          }}
-        >
-          ${icons.download}${words.backUp}
-        </button>
-        <label class="button">
-          ${icons.upload}${words.restore}
-          <input
-            class="sr-only"
-            type="file"
-            multiple
-            accept=".peerloom,.whole,.part,.txt,application/octet-stream"
+      <ul class="steps">
+        <li>
+          <button
+            type="button"
             ?disabled=${this.busy}
-            @change=${(event: Event) => {
-              this.#take(event.currentTarget as HTMLInputElement);
+            @click=${() => {
+              this.#save(progress => session.storage.wholeSpace(progress), words.backupName, true);
             }}
-          />
-        </label>
-      </div>
+          >
+            ${words.backUp}${icons.download}
+          </button>
+        </li>
+        <li>
+          <label>
+            ${words.restore}${icons.upload}
+            <input
+              class="sr-only"
+              type="file"
+              multiple
+              accept=".peerloom,.whole,.part,.txt,application/octet-stream"
+              ?disabled=${this.busy}
+              @change=${(event: Event) => {
+                this.#take(event.currentTarget as HTMLInputElement);
+              }}
+            />
+          </label>
+        </li>
+      </ul>
       ${this.progress === undefined ? nothing : html`<progress aria-label=${words.writing} value=${this.progress}></progress>`}
       <p class="said" role="status">${this.progress === undefined ? this.said : words.writing}</p>
       ${this.#deleted(session)} ${this.#linkOf(session)}
@@ -248,11 +251,13 @@ export class WsStorage extends LitElement {
         <summary>${words.more}</summary>
         ${reading && this.#safety(reading)} ${this.#carried(session)} ${this.#compaction(session)}
       </details>
-      <div class="actions">
-        <button type="button" class="button" @click=${() => void this.#remove(session)}>
-          ${words.remove}
-        </button>
-      </div>`;
+      <ul class="steps">
+        <li>
+          <button type="button" @click=${() => void this.#remove(session)}>
+            ${words.remove}${icons.next}
+          </button>
+        </li>
+      </ul>`;
   }
 
   async #remove(session: SpaceSession): Promise<void> {

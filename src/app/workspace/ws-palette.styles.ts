@@ -80,7 +80,9 @@ const own = css`
   @media (pointer: coarse), (max-width: 699px) {
     dialog {
       width: 100vw;
-      margin-top: 16px;
+      margin: 16px auto auto;
+      border-width: 1px;
+      border-radius: var(--radius-2);
     }
     [role='option'] {
       min-height: 44px;

@@ -17,6 +17,7 @@ import { badge, badgeStyles, NewsController } from '../news/news-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
+import { menuWords } from '../../ui/menu-words.ts';
 import { words } from './words.ts';
 import { styles } from './ws-rail.styles.ts';
 import '../../ui/ws-menu.ts';
@@ -39,6 +40,13 @@ import { guideHref } from '../session/guide-link.ts';
 const dragType = 'application/x-peerloom-document';
 
 /** The browser follows the links; everything else that people do here is a command. */
+function groupOf(id: CommandId): string {
+  if (id.startsWith('new-')) return menuWords.create;
+  if (id.startsWith('import')) return menuWords.import;
+  if (id.startsWith('move-')) return menuWords.arrange;
+  return id === 'print' || id === 'export' ? menuWords.share : menuWords.change;
+}
+
 @customElement('ws-rail')
 export class WsRail extends LitElement {
   static override styles = [base, styles, badgeStyles];
@@ -217,6 +225,7 @@ export class WsRail extends LitElement {
       .map(({ id, label, short, icon }) => ({
         label: short ?? label,
         ...(document === undefined ? { icon: icons[icon] } : {}),
+        group: groupOf(id),
         removes: id === 'delete',
         disabled: actions[id] === undefined,
         run: () => (document === undefined ? actions[id]?.() : this.#run(id, document)),
@@ -230,6 +239,7 @@ export class WsRail extends LitElement {
     ...this.#menu(),
     {
       label: words.rail.newFolder,
+      group: menuWords.create,
       icon: icons.plus,
       run: () => this.#folders.ask(({ askNewFolder }, catalogue) => askNewFolder(catalogue)),
     },
@@ -239,15 +249,14 @@ export class WsRail extends LitElement {
     const { session } = this;
     const forGuests =
       session && canHaveGuests(session, document)
-        ? [{ label: guestLinkWords.open, run: () => openGuestLink(this, session, document) }]
+        ? [{ label: guestLinkWords.open, group: menuWords.share, run: () => openGuestLink(this, document) }]
         : [];
     const items = this.#menu(document).toSpliced(-1, 0, ...forGuests);
     if (this.#isReader || !this.#folders.hasFolders) return items;
-    return items.toSpliced(
-      -1,
-      0,
-      this.#folders.moveItem(documentId, shown, this.#folders.rowOf(documentId)?.parent),
-    );
+    return items.toSpliced(-1, 0, {
+      ...this.#folders.moveItem(documentId, shown, this.#folders.rowOf(documentId)?.parent),
+      group: menuWords.arrange,
+    });
   }
 
   // ── Dragging ───────────────────────────────────────────────────────────────────────────────────

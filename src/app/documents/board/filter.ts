@@ -4,6 +4,7 @@ import type { OpId } from '../../../crdt/context.ts';
 import { keyOf } from '../../../base/values.ts';
 import type { Directory, StoredPerson } from '../../../workspace/model/people.ts';
 import { isSamePerson, type Board, type Card, type Column } from '../../../workspace/model/board.ts';
+import { menuWords } from '../../../ui/menu-words.ts';
 import { words } from './words.ts';
 
 /** The choice is this tab's own, and is not stored. */
@@ -53,9 +54,14 @@ export class CardFilter {
       return [
         ...[...people.values()].map(one => ({
           label: words.filter.person(one.name),
+          group: menuWords.people,
           run: () => this.set(one, tag),
         })),
-        ...tags.map(one => ({ label: words.filter.tag(one), run: () => this.set(person, one) })),
+        ...tags.map(one => ({
+          label: words.filter.tag(one),
+          group: menuWords.tags,
+          run: () => this.set(person, one),
+        })),
       ];
     };
     const chip = (said: string, remove: () => void) =>

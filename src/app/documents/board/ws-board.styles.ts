@@ -230,9 +230,9 @@ export const styles = css`
   }
   @media (max-width: 699px) {
     .columns {
-      padding: 0 24px 16px;
+      padding: 0 16px 16px;
       scroll-snap-type: x proximity;
-      scroll-padding: 24px;
+      scroll-padding: 16px;
     }
     .column {
       flex: none;

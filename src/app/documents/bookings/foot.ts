@@ -1,10 +1,12 @@
-/** The foot of a sheet: its count and, folded away, how bookings are confirmed. */
+/** A sheet's menu, and its foot: folded away, how bookings are confirmed. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DeviceId } from '../../../base/ids.ts';
 import { placesMax, type BookingSheet } from '../../../bookings/booking-sheet.ts';
 import { decidingWords, wouldCopyHelp, type DecidingWords } from '../../../ui/booking-words.ts';
 import { askFor } from '../../../ui/ask.ts';
-import type { MenuItem } from '../../../ui/ws-menu.ts';
+import { numberOf } from '../../../ui/format.ts';
+import { menuWords } from '../../../ui/menu-words.ts';
+import { inGroup, type MenuItem } from '../../../ui/ws-menu.ts';
 import { words as confirmerWords } from '../../people/confirmer-words.ts';
 import { needsLink } from '../../session/devices.ts';
 import { settingsHref } from '../../session/route.ts';
@@ -90,24 +92,36 @@ async function askLimit(editing: Editing): Promise<void> {
   if (form !== undefined) editing.apply(setLimit(Number(form.get('limit'))));
 }
 
-export const optionsOf = (
+export function optionsOf(
   host: HTMLElement,
   editing: Editing,
   sheet: BookingSheet,
   wishes: Wishes,
   isOrganising: boolean,
-): MenuItem[] => [
-  ...(isOrganising
-    ? [
-        ...signUpItems(editing),
-        { label: words.limit.menu, run: () => void askLimit(editing) },
-        offlineSignUpItem(editing),
-        { label: confirmerWords.open, run: () => void askWhoConfirms(editing.session) },
-      ]
-    : []),
-  ...listItems(host, editing, sheet),
-  ...calendarItems(host, editing, sheet, wishes),
-];
+): MenuItem[] {
+  const output = inGroup(menuWords.output, [
+    ...listItems(host, editing, sheet),
+    ...calendarItems(host, editing, sheet, wishes),
+  ]);
+  if (!isOrganising) return output;
+  const limit = limitOf(editing.values.document);
+  const limitItem = {
+    label: words.limit.menu,
+    detail: limit === 0 ? menuWords.none : numberOf(limit),
+    run: () => void askLimit(editing),
+  };
+  return [
+    ...inGroup(menuWords.signUp, [limitItem, ...signUpItems(editing)]),
+    ...output,
+    ...inGroup(menuWords.advanced, [
+      { label: confirmerWords.open, run: () => void askWhoConfirms(editing.session) },
+      offlineSignUpItem(editing),
+    ]),
+  ];
+}
+
+export const bookedCount = ({ bookables }: BookingSheet, wishes: Wishes, { group }: SpaceSession): number =>
+  bookables.reduce((sum, bookable) => sum + wishes.confirmedOf(bookable, group).size, 0);
 
 export function footOf(
   editing: Editing,
@@ -118,7 +132,7 @@ export function footOf(
   const { session } = editing;
   const { group } = session;
   const view = group.view();
-  const booked = sheet.bookables.reduce((sum, bookable) => sum + wishes.confirmedOf(bookable, group).size, 0);
+  const booked = bookedCount(sheet, wishes, session);
   const sinceMs =
     view === undefined || view.reachable >= view.majority
       ? undefined
@@ -129,9 +143,6 @@ export function footOf(
         );
   const takeOver = takeOverFrom(session, view, sinceMs);
   return html`<div class="foot">
-    <div class="sum">
-      <span>${words.booked(booked)}</span>
-    </div>
     <details class="how">
       <summary>${words.how}</summary>
       ${deciding.isUrgent ? nothing : decidingLine(deciding)} ${throughMailbox(session, view)}

@@ -3,6 +3,7 @@ import { html } from 'lit';
 import { deviceOf } from '../../../bookings/booking-sheet.ts';
 import { hasOfflineSignUp, releaseTickets, setOfflineSignUp } from '../../../bookings/held-tickets.ts';
 import { ask, askFor } from '../../../ui/ask.ts';
+import { menuWords } from '../../../ui/menu-words.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { deviceNamer } from '../../people/device-name.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
@@ -28,7 +29,8 @@ export function offlineSignUpItem({ values }: Editing): MenuItem {
     );
     if (form !== undefined) values.transact(document => setOfflineSignUp(document, form.has('on')));
   };
-  return { label: menu, run: () => void choose() };
+  const detail = hasOfflineSignUp(values.document) ? menuWords.on : menuWords.off;
+  return { label: menu, detail, run: () => void choose() };
 }
 
 export function releaseItems({ session, values }: Editing, { held }: Line): MenuItem[] {

@@ -294,11 +294,6 @@ export const styles = css`
     font-size: 14px;
     line-height: 20px;
   }
-  .sum {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-  }
   .how p + p {
     margin-top: 8px;
   }

@@ -16,7 +16,15 @@ import { isPast, partiesOf, isOpen } from '../../../workspace/model/sheet.ts';
 import { agendaStyles } from './agenda.styles.ts';
 import { allowanceOf } from '../../../workspace/model/allowance.ts';
 import { bookForItem, cancelForItems, isGuestWish } from './book-for.ts';
-import { decidingLine, decidingOf, footOf, optionsOf, founderName, waitingOffers } from './foot.ts';
+import {
+  bookedCount,
+  decidingLine,
+  decidingOf,
+  footOf,
+  optionsOf,
+  founderName,
+  waitingOffers,
+} from './foot.ts';
 import { noPlaceList, refusedGuests, type Miss } from './no-place.ts';
 import { holdersOf, joinButton, joinItems, waitersOf, type Standing } from './people-of-line.ts';
 import { notesOn, withReply } from './sign-up.ts';
@@ -62,7 +70,8 @@ import { DocumentScreen } from '../document-screen.ts';
 import type { Edit } from '../../../workspace/model/edits.ts';
 import { items, sheetOf } from './items.ts';
 import '../../people/ws-avatar.ts';
-import '../../../ui/ws-menu.ts';
+import { menuWords } from '../../../ui/menu-words.ts';
+import { inGroup } from '../../../ui/ws-menu.ts';
 import { editItems, takeCalendars } from '../dates/dates.ts';
 import { nameOfConfirmer } from './confirming-device.ts';
 import { holdersOfTickets, releaseItems } from './offline-sign-up.ts';
@@ -238,21 +247,25 @@ export class WsBookings extends DocumentScreen {
         : [{ label: words.release, run: () => this.#release(bookable, releasable) }]),
       ...(this.isOrganising ? releaseItems(this.editing, line) : []),
       ...(this.isOrganising
-        ? editItems(
-            this,
-            {
-              editing: this.editing,
-              item: bookable,
-              items: this.#sheet.bookables,
-              nameLabel: words.bookable,
-              warnsOfOverlap: true,
-              places: placesOf(this.editing, bookable, this.#wishes),
-            },
-            () => void this.rename(bookable.id),
+        ? inGroup(
+            menuWords.change,
+            editItems(
+              this,
+              {
+                editing: this.editing,
+                item: bookable,
+                items: this.#sheet.bookables,
+                nameLabel: words.bookable,
+                warnsOfOverlap: true,
+                places: placesOf(this.editing, bookable, this.#wishes),
+              },
+              () => void this.rename(bookable.id),
+            ),
           )
         : []),
     ];
-    return html`<ws-menu label=${words.more(fullTitle(bookable))} .items=${entries}>${icons.more}</ws-menu>`;
+    const items = () => entries().map(item => ({ group: menuWords.bookings, ...item }));
+    return html`<ws-menu label=${words.more(fullTitle(bookable))} .items=${items}>${icons.more}</ws-menu>`;
   }
 
   #own(
@@ -356,15 +369,14 @@ export class WsBookings extends DocumentScreen {
     const hasOptions =
       this.isOrganising || (!this.isReader && this.#sheet.bookables.some(({ when }) => when));
     const isClosed = closingOf(this.editing.values.document) !== undefined;
-    const title = html`<div class="top">
-        ${this.titleField(words.sheetName, words.placeholder)}${this.editToggle()}
-        <ws-menu ?hidden=${!hasOptions} label=${words.options} .items=${this.#options}
-          >${icons.settings}</ws-menu
-        >
-      </div>
-      ${descriptionField(this.editing, this.isOrganising)}
-      ${isClosed ? html`<p class="full"><strong>${words.closing.closed.sentence}</strong> ${words.closing.closed.detail}</p>` : nothing}
-      ${this.#traces().map(trace => html`<p class="trace">${trace}</p>`)}`;
+    const menu = html`<ws-menu ?hidden=${!hasOptions} label=${words.options} .items=${this.#options}
+      >${icons.settings}</ws-menu
+    >`;
+    const summary = this.isReader ? '' : words.booked(bookedCount(this.#sheet, this.#wishes, this.session));
+    const title = html`${this.titleField(words.sheetName, words.placeholder)} ${this.tools(summary, menu)}
+    ${descriptionField(this.editing, this.isOrganising)}
+    ${isClosed ? html`<p class="full"><strong>${words.closing.closed.sentence}</strong> ${words.closing.closed.detail}</p>` : nothing}
+    ${this.#traces().map(trace => html`<p class="trace">${trace}</p>`)}`;
     if (this.isReader) return readersSheet(title, this.#sheet, this.group, this.#agenda);
     const { editing, group, documentId } = this;
     const { document } = editing.values;
@@ -397,7 +409,6 @@ export class WsBookings extends DocumentScreen {
       ${deciding.isUrgent ? waitingOffers(this.session) : nothing}
       ${limit === 0 || isClosed ? nothing : html`<p class="promise">${words.limit.line(limit, left)}</p>`}
       ${over.map(({ who, count }) => html`<p class="trace">${words.limit.over(who, count)}</p>`)}
-      ${this.namePrompt(this.isOrganising ? this.#sheet.wishes.some(({ name }) => this.#wishes.isMine(name)) : bookables.length > 0)}
       ${group.hasRoom('') ? nothing : html`<p class="full">${noRoomWords}</p>`}
       ${this.isOrganising ? noPlaceList(document, this.#sheet, this.#refused, group, this.viewer.directory) : nothing}
       ${this.#agenda.render(bookables, {

@@ -21,7 +21,7 @@ export const replies = ['yes', 'maybe', 'no'] as const;
 export type Reply = (typeof replies)[number];
 export const replyNames = { yes: 'Yes', maybe: 'If need be', no: 'No' } as const;
 
-/** One person's column of the grid. */
+/** One person's replies. */
 export interface Respondent extends PersonRef {
   /** By the key of an answer. */
   readonly replies: ReadonlyMap<string, Reply>;
@@ -88,12 +88,15 @@ export const reply =
 export const countOfReply = (people: readonly Respondent[], { key }: Answer, wanted: Reply): number =>
   people.filter(person => person.replies.get(key) === wanted).length;
 
-/** The dates that most people can make, and of those the ones with most *yes*. None if nobody can. */
+/** Higher for a date that more people can make, and among equals for more *yes*. */
+export function scoreOf(answer: Answer, people: readonly Respondent[]): number {
+  const yes = countOfReply(people, answer, 'yes');
+  return (yes + countOfReply(people, answer, 'maybe')) * (people.length + 1) + yes;
+}
+
+/** The dates with the highest score. None if nobody can make any. */
 export function bestOf(answers: readonly Answer[], people: readonly Respondent[]): readonly Answer[] {
-  const scores = answers.map(answer => {
-    const yes = countOfReply(people, answer, 'yes');
-    return (yes + countOfReply(people, answer, 'maybe')) * (people.length + 1) + yes;
-  });
+  const scores = answers.map(answer => scoreOf(answer, people));
   const top = Math.max(1, ...scores);
   return answers.filter((_, at) => scores[at] === top);
 }

@@ -66,6 +66,7 @@ export function missingLine(
   const excused = [...people.map(({ deviceId }) => deviceId), ...(copies ?? [])];
   const writers = new Set(session.status().devices.map(({ deviceId }) => deviceId)).add(session.deviceId);
   for (const device of session.lockState()?.removed ?? []) writers.delete(device);
+  for (const device of session.visitors?.among(session.status()) ?? []) writers.delete(device);
   const missing = directory
     .everyone()
     .filter(({ deviceId }) => directory.devicesOf(deviceId).some(device => writers.has(device)))

@@ -28,6 +28,7 @@ export const words = {
           '{votes, plural, one {{title}, {votes} vote: {names}} other {{title}, {votes} votes: {names}}}',
           { votes, title, names },
         ),
+  whoVoted: (title: string): string => t('poll.whoVoted', 'Who voted for {title}', { title }),
   less: (title: string): string => t('poll.less', 'One less: {title}', { title }),
   oneMore: (title: string): string => t('poll.oneMore', 'One more: {title}', { title }),
   votes: (count: number): string =>
@@ -45,29 +46,25 @@ export const words = {
       'Say for each date: yes, if need be, or no. You can change your answers.',
     ),
     grid: t('poll.dates.grid', 'Who can make which date'),
-    date: t('poll.dates.date', 'Date'),
     you: t('poll.dates.you', 'You'),
     replies: {
       yes: t('poll.dates.replies.yes', 'Yes'),
       maybe: t('poll.dates.replies.maybe', 'If need be'),
       no: t('poll.dates.replies.no', 'No'),
     },
-    sum: (yes: number, maybe: number, isBest: boolean): string => {
-      const counts = wholeListOf(
-        [
-          ...(yes > 0 ? [t('poll.dates.sum.yes', '{yes} yes', { yes })] : []),
-          ...(maybe > 0 ? [t('poll.dates.sum.maybe', '{maybe} if need be', { maybe })] : []),
-        ],
-        'comma',
-      );
-      return isBest ? t('poll.dates.sum.best', 'Best: {counts}', { counts }) : counts;
+    count: {
+      yes: (yes: number): string => t('poll.dates.sum.yes', '{yes} yes', { yes }),
+      maybe: (maybe: number): string => t('poll.dates.sum.maybe', '{maybe} if need be', { maybe }),
+      no: (no: number): string => t('poll.dates.sum.no', '{no} no', { no }),
     },
-    swipe: (count: number): string =>
-      t(
-        'poll.dates.swipe',
-        '{count, plural, one {Swipe the table for the answers of {count} person →} other {Swipe the table for the answers of {count} people →}}',
-        { count },
-      ),
+    best: t('poll.dates.best', 'Best'),
+    noAnswers: t('poll.dates.noAnswers', 'No answers yet'),
+    byDate: t('poll.dates.byDate', 'In order of date'),
+    bestFirst: t('poll.dates.bestFirst', 'Best date first'),
+    sort: t('poll.dates.sort', 'Change the order'),
+    yourAnswer: t('poll.dates.yourAnswer', 'Your answer'),
+    unanswered: t('poll.dates.unanswered', 'Answer'),
+    tapToChange: t('poll.dates.tapToChange', 'Each tap gives the next answer: yes, if need be, no, none.'),
     answered: (count: number): string =>
       t(
         'poll.dates.answered',

@@ -2,7 +2,7 @@ import { css } from 'lit';
 
 export const styles = css`
   .answers {
-    margin: 20px -4px 4px;
+    margin: 12px -4px 4px;
   }
   .answers ul {
     display: flex;
@@ -16,7 +16,17 @@ export const styles = css`
     align-items: center;
     gap: 0 4px;
   }
-  li .trace {
+  .who {
+    display: grid;
+    place-items: center;
+    width: 28px;
+    height: 44px;
+    color: var(--ink-3);
+  }
+  .who:disabled {
+    opacity: 0.35;
+  }
+  .answers li :is(.trace, .names) {
     flex-basis: 100%;
     margin-top: 4px;
   }
@@ -58,7 +68,7 @@ export const styles = css`
     inset: auto 0 0;
     z-index: -1;
     width: 100%;
-    height: 4px;
+    height: 6px;
   }
   .bar rect {
     fill: var(--line-control);
@@ -152,20 +162,15 @@ export const styles = css`
     font-size: 14px;
     line-height: 20px;
   }
-  .foot {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    margin-top: 16px;
-    padding-top: 8px;
-    border-top: 1px solid var(--line);
-    color: var(--ink-3);
-    font-size: 14px;
-  }
   @media (pointer: coarse), (max-width: 699px) {
-    .step {
+    .step,
+    .who {
       width: 44px;
       height: 44px;
+    }
+    /* They would wrap the title, and move the rows below it. */
+    .faces {
+      display: none;
     }
   }
 `;

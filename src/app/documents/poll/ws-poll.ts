@@ -1,6 +1,6 @@
 /**
  * A poll: its answers, each with its ballots. In a tally, where every touch counts, each answer has
- * a counter instead. Once it has dates it is a grid of names (`date-grid.ts`).
+ * a counter instead. Once it has dates each has three replies (`date-list.ts`).
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
@@ -12,7 +12,8 @@ import { bundled } from '../../../ui/bundles.ts';
 import { documentStyles } from '../../../ui/document.styles.ts';
 import { draftField } from '../../../ui/field.ts';
 import { nameOf } from '../../../ui/names.ts';
-import type { MenuItem } from '../../../ui/ws-menu.ts';
+import { menuWords } from '../../../ui/menu-words.ts';
+import { inGroup, type MenuItem } from '../../../ui/ws-menu.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { PersonRef } from '../../../workspace/model/people.ts';
 import { recordAgreed } from '../../../workspace/model/agreed.ts';
@@ -25,8 +26,8 @@ import type { Edit } from '../../../workspace/model/edits.ts';
 import { datedTitle } from '../../../base/time-span.ts';
 import { chooseDates, mayBeDates, editItems, takeCalendars } from '../dates/dates.ts';
 import { answerForSomeone } from './answer-for.ts';
-import { dateGrid } from './date-grid.ts';
-import { gridStyles } from './date-grid.styles.ts';
+import { DateList } from './date-list.ts';
+import { dateStyles } from './date-list.styles.ts';
 import {
   readClosing,
   reply,
@@ -55,7 +56,6 @@ import {
 } from '../../../workspace/model/poll.ts';
 import { words } from './words.ts';
 import { styles } from './ws-poll.styles.ts';
-import '../../../ui/ws-menu.ts';
 import '../../people/ws-avatar.ts';
 import { storeDraft } from '../../../ui/drafts.ts';
 import { formerDateOf, moveDate } from './move-date.ts';
@@ -72,10 +72,12 @@ const datesAdvised = 50;
 
 @customElement('ws-poll')
 export class WsPoll extends DocumentScreen {
-  static override styles = [base, hues, documentStyles, styles, gridStyles];
+  static override styles = [base, hues, documentStyles, styles, dateStyles];
 
   protected readonly items = items;
-  @state() private hasVoted = false;
+  /** The keys of the answers whose names are shown. */
+  @state() private opened: ReadonlySet<string> = new Set();
+  readonly #dates = new DateList(() => this.requestUpdate());
   /** As of the last update. */
   #isClosed = false;
 
@@ -146,7 +148,6 @@ export class WsPoll extends DocumentScreen {
       recordAgreed(document, undefined, voter.deviceId, this.editing.title().read());
       return edit(voter)(document);
     });
-    this.hasVoted = true;
   }
   get #isFixed(): boolean {
     return this.isReader || this.#isClosed;
@@ -172,19 +173,22 @@ export class WsPoll extends DocumentScreen {
 
   #menu(answer: Answer): TemplateResult {
     const entries = () => [
-      ...dateItems(this, this.editing, answer),
+      ...inGroup(menuWords.share, dateItems(this, this.editing, answer)),
       ...(this.isOrganising
-        ? editItems(
-            this,
-            {
-              editing: this.editing,
-              item: answer,
-              items: readPoll(this.editing.values.document).answers,
-              nameLabel: words.answer,
-              move: (item, when) => moveDate(this.editing, item, when),
-            },
-            () => void this.rename(answer.id),
-          ).toSpliced(answer.when ? 2 : 1, 0, this.#choose(answer))
+        ? inGroup(
+            menuWords.change,
+            editItems(
+              this,
+              {
+                editing: this.editing,
+                item: answer,
+                items: readPoll(this.editing.values.document).answers,
+                nameLabel: words.answer,
+                move: (item, when) => moveDate(this.editing, item, when),
+              },
+              () => void this.rename(answer.id),
+            ).toSpliced(answer.when ? 2 : 1, 0, this.#choose(answer)),
+          )
         : []),
     ];
     return html`<ws-menu
@@ -197,6 +201,29 @@ export class WsPoll extends DocumentScreen {
 
   #isOwn({ deviceId }: PersonRef): boolean {
     return this.viewer.directory.isSame(deviceId, this.session.deviceId);
+  }
+
+  #toggleNames({ key }: Answer): void {
+    const opened = new Set(this.opened);
+    if (!opened.delete(key)) opened.add(key);
+    this.opened = opened;
+  }
+  #namesButton(answer: Answer): TemplateResult {
+    return html`<button
+      type="button"
+      class="who"
+      aria-label=${words.whoVoted(fullTitle(answer))}
+      aria-expanded=${this.opened.has(answer.key) ? 'true' : 'false'}
+      ?disabled=${answer.voters.length === 0}
+      @click=${() => this.#toggleNames(answer)}
+    >
+      ${icons.down}
+    </button>`;
+  }
+  #names({ key, voters }: Answer): TemplateResult | typeof nothing {
+    if (!this.opened.has(key) || voters.length === 0) return nothing;
+    const names = voters.map(voter => (this.#isOwn(voter) ? words.dates.you : nameOf(voter.name)));
+    return html`<p class="names" dir="auto">${wholeListOf(names, 'comma')}</p>`;
   }
 
   #faces(voters: readonly PersonRef[]): TemplateResult {
@@ -249,6 +276,7 @@ export class WsPoll extends DocumentScreen {
       traces,
       this.#isFixed,
       this.isOrganising,
+      this.opened.has(answer.key),
     ]);
     return guard(
       [said, this.viewer.directory],
@@ -261,7 +289,9 @@ export class WsPoll extends DocumentScreen {
                 ? this.#ballot(answer, poll)
                 : this.#counter(answer)
           }
-          ${this.#menu(answer)} ${traces.map(trace => html`<p class="trace">${trace}</p>`)}
+          ${by === 'votes' ? this.#namesButton(answer) : nothing} ${this.#menu(answer)}
+          ${by === 'votes' ? this.#names(answer) : nothing}
+          ${traces.map(trace => html`<p class="trace">${trace}</p>`)}
         </li>`,
     );
   }
@@ -317,14 +347,14 @@ export class WsPoll extends DocumentScreen {
     const hasDates = isDatePoll(poll);
     const promise = poll.by === 'tally' ? words.byTally : poll.several ? words.byVotesSeveral : words.byVotes;
     return html`<div class="sheet">
-      <div class="top">${this.titleField(words.pollName, words.placeholder)}${this.editToggle()}</div>
+      ${this.titleField(words.pollName, words.placeholder)} ${this.#tools(poll, people.length)}
       ${descriptionField(this.editing, this.isOrganising)}
       <p class="promise" ?hidden=${this.#isFixed}>${hasDates ? words.dates.promise : promise}</p>
       ${this.#traces({ title: this.name }, people).map(trace => html`<p class="trace">${trace}</p>`)}
       ${closing && closedPanel(this, this.editing, closing, poll.winner ? [poll.winner] : leadersOf(poll), this.isOrganising ? this.#choose : undefined)}
       ${
         hasDates
-          ? this.#grid(poll, people)
+          ? this.#dateList(poll, people)
           : html`<div class="answers">
               ${bundled(poll.answers, 56, answer => this.#guarded(answer, poll, people))}
             </div>`
@@ -332,17 +362,16 @@ export class WsPoll extends DocumentScreen {
       ${hasDates || poll.by === 'tally' || declined.length === 0 ? nothing : html`<p class="promise">${words.none(declined.map(({ name }) => name))}</p>`}
       ${this.#isFixed || !this.isOrganising ? nothing : this.#adding(poll)}
       ${poll.by === 'votes' ? missingLine(this.session, people, directory) : nothing}
-      ${this.namePrompt(this.hasVoted)}
       ${this.#uncounted(poll).map(said => html`<p class="undecided">${said}</p>`)}
       ${readRuleChanges(document, directory)
         .slice(-ruleChangesShown)
         .map(({ change, name }) => html`<p class="trace">${ruleWords[change].did(name)}</p>`)}
-      ${this.#foot(poll, people.length)} ${this.deletedItems()}
+      ${this.deletedItems()}
     </div>`;
   }
 
-  #grid({ answers }: Poll, people: readonly Respondent[]): TemplateResult {
-    return dateGrid({
+  #dateList({ answers }: Poll, people: readonly Respondent[]): TemplateResult {
+    return this.#dates.render({
       answers,
       people,
       own: people.find(person => this.#isOwn(person)),
@@ -353,6 +382,8 @@ export class WsPoll extends DocumentScreen {
       renamed: ({ id, key }) => (this.isRenaming(key) ? this.renameField(id, words.answer) : undefined),
       menu: answer => this.#menu(answer),
       traces: answer => this.#traces(answer, people, answer.key),
+      opened: this.opened,
+      toggleNames: answer => this.#toggleNames(answer),
     });
   }
 
@@ -391,17 +422,17 @@ export class WsPoll extends DocumentScreen {
     ];
   }
 
-  #foot(poll: Poll, answered: number): TemplateResult {
+  #tools(poll: Poll, answered: number): TemplateResult {
     const { by, several, voted } = poll;
     const votes = several ? words.people(voted) : words.votes(voted);
-    return html`<div class="foot">
-      <span role="status"
-        >${isDatePoll(poll) || (by === 'votes' && answered > voted + poll.undecided.length) ? words.dates.answered(answered) : by === 'votes' ? votes : ''}</span
-      >
-      <ws-menu ?hidden=${!this.isOrganising} label=${words.options} .items=${this.#options(poll)}
+    const countsAnswers = isDatePoll(poll) || answered > voted + poll.undecided.length;
+    const summary = countsAnswers ? words.dates.answered(answered) : votes;
+    return this.tools(
+      by === 'votes' ? summary : '',
+      html`<ws-menu ?hidden=${!this.isOrganising} label=${words.options} .items=${this.#options(poll)}
         >${icons.settings}</ws-menu
-      >
-    </div>`;
+      >`,
+    );
   }
 
   #options(poll: Poll): readonly MenuItem[] {

@@ -1,15 +1,10 @@
 /** What other screens say of guest links. */
 import { t } from '../../ui/messages.ts';
 import { listOf } from '../../ui/format.ts';
-import { nameWords } from '../../ui/name-words.ts';
 
 export const guestLinkWords = {
   open: t('guestLink.open', 'Guest link…'),
   has: t('guestLink.has', 'Has a guest link'),
-  only: (title: string): string =>
-    t('guestLink.only', 'To share only “{title}”, without the rest of the space:', {
-      title: title || nameWords.untitled,
-    }),
   ends: (titles: readonly string[]) =>
     t(
       'guestLink.ends',

@@ -2,8 +2,6 @@
 import { tell } from '../../ui/tell.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
-import { load } from '../chunks.ts';
-import { frameWords } from '../session/frame-words.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ListedDocument } from './documents-controller.ts';
 import { guestLinkWords } from './guest-link-words.ts';
@@ -14,14 +12,14 @@ export { guestLinkWords };
 export const canHaveGuests = (session: SpaceSession, { kind }: ListedDocument): boolean =>
   session.guests !== undefined && !session.isReader && ['page', 'poll', 'bookings'].includes(kind);
 
-export function openGuestLink(host: HTMLElement, session: SpaceSession, document: ListedDocument): void {
-  load
-    .guests()
-    .then(({ showGuestLink }) => showGuestLink(session, document))
-    .catch((error: unknown) => {
-      console.error(error);
-      tell(host, 'remark-made', frameWords.unloaded);
-    });
+/** Opens Share with that document's guest link chosen. */
+export const openGuestLink = (host: HTMLElement, document: ListedDocument): void =>
+  tell(host, 'guest-link-pressed', document);
+
+declare global {
+  interface HTMLElementEventMap {
+    'guest-link-pressed': CustomEvent<ListedDocument>;
+  }
 }
 
 /** For a dialog that is about to make a lock. Empty if it ends no guest link. */

@@ -1,20 +1,20 @@
 /** The chunk of guest links. */
 import { serveGuests } from '../../guests/members/serve.ts';
 import { ask } from '../../ui/ask.ts';
+import { guardClosing } from '../runtime/close-guards.ts';
 import { words } from './words.ts';
 import './ws-guest-bar.ts';
 
-export { showGuestLink } from './ws-guest-link.ts';
+export { GuestLinkPanel } from './guest-link-panel.ts';
 
 /** An organiser who sees "Confirmed" and closes the tab at once would otherwise leave the guest waiting. */
 export const serveGuestsInTab: typeof serveGuests = (runtime, names, sources) => {
   const service = serveGuests(runtime, names, sources);
-  const unloading = (event: Event): void => {
-    if (!service.isSending) return;
+  const closing = (): boolean => {
     void service.sync();
-    event.preventDefault();
+    return true;
   };
-  addEventListener('beforeunload', unloading, { signal: runtime.stopped });
+  guardClosing({ risk: 'guests', isAtRisk: () => service.isSending, closing }, runtime.stopped);
   return service;
 };
 

@@ -56,31 +56,21 @@ export function statusWords(status: LinkStatus | LinkRefusal, document: ListedDo
 }
 
 export const words = {
-  title: (name: string): string =>
-    t('guestLink.title', 'Guest link for “{name}”', { name: name || nameWords.untitled }),
-  close: t('guestLink.close', 'Close'),
   showNames: t('guestLink.showNames', 'Show everyone’s names to guests'),
   earlierNames: t('guestLink.earlierNames', 'That includes the guests who have answered already.'),
   names: (areShown: boolean) =>
     t('guestLink.names', '{areShown, select, true {Names are shown.} other {Names are hidden.}}', {
       areShown,
     }),
-  mailbox: t(
-    'guestLink.mailbox',
-    'This keeps an encrypted copy of the space on the server. The server can read neither the space nor the answers.',
-  ),
-  create: t('guestLink.create', 'Make a guest link'),
+  mailbox: t('guestLink.mailbox', 'The link keeps an encrypted copy of the space on the server.'),
   link: t('guestLink.link', 'Guest link'),
   localOnly: t(
     'guestLink.localOnly',
     'This link only works on this computer, because Peerloom runs here as “localhost”.',
   ),
-  copy: t('guestLink.copy', 'Copy link'),
   copyReminder: t('guestLink.copyReminder', 'Copy a reminder'),
   reminder: (document: ListedDocument, href: string) =>
     [wordsFor(document).reminder(document.shown), href].join('\n'),
-  copied: t('guestLink.copied', 'Copied.'),
-  notCopied: t('guestLink.notCopied', 'The browser didn’t allow copying. Select the link and copy it.'),
   outdated: t('guestLink.outdated', 'Guests see an earlier version.'),
   update: t('guestLink.update', 'Publish changes'),
   end: t('guestLink.end', 'End link…'),

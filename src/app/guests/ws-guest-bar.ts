@@ -58,7 +58,7 @@ export class WsGuestBar extends LitElement {
         ${isOutdated(session, link) ? words.outdated : statusWords(service.statusOf(link), document)}
         ${limitNotes(session, service, link)} ${sharedNamesNote(session, link.documentId)}
       </p>
-      <button type="button" class="button quiet" @click=${() => openGuestLink(this, session, document)}>
+      <button type="button" class="button quiet" @click=${() => openGuestLink(this, document)}>
         ${guestLinkWords.open}
       </button>
     </section>`;

@@ -100,7 +100,7 @@ test('comments can be read, and the one that is chosen marks its place', { tags:
 test('Share gives the reading link alone', { tags: 'rest' }, async () => {
   showSpace(root(), session);
   await page.getByRole('button', { name: 'Share' }).click();
-  await expect.element(page.getByText('Anyone with this link can read everything')).toBeVisible();
+  await expect.element(page.getByText('Anyone with the link can read everything')).toBeVisible();
   await expect
     .element(page.getByRole('textbox', { name: 'Invitation link' }))
     .toHaveValue(session.plainLocks.readingLink);

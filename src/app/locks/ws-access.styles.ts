@@ -3,54 +3,57 @@ import { css } from 'lit';
 export const styles = css`
   fieldset {
     display: flex;
-    gap: 8px;
     min-width: 0;
     margin: 0;
-    padding: 0 0 12px;
-    border: 0;
+    padding: 0;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-2);
+    background: var(--shade);
   }
   label {
-    display: flex;
+    position: relative;
+    display: grid;
     flex: 1;
-    align-items: center;
-    gap: 8px;
-    height: 36px;
+    place-items: center;
+    min-height: 36px;
     padding: 0 12px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    background: var(--sheet);
+    border-radius: inherit;
+    color: var(--ink-2);
     font-size: 14px;
-    font-weight: 600;
-    cursor: pointer;
-  }
-  label:hover {
-    border-color: var(--line-control);
+    text-align: center;
   }
   label:has(:checked) {
-    border-color: var(--thread);
-    background: var(--thread-soft);
+    outline: 1px solid var(--line-control);
+    background: var(--sheet);
+    color: var(--ink);
+    font-weight: 600;
   }
+  label:has(:focus-visible) {
+    outline: 2px solid var(--thread);
+  }
+  /* It covers its label, whose look shows the state. */
   input {
-    width: 16px;
-    height: 16px;
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
     margin: 0;
-    accent-color: var(--thread);
+    opacity: 0;
+    cursor: pointer;
   }
   .own {
-    padding: 7px 0 12px;
     color: var(--ink-2);
   }
-  .why p:not(:empty) {
-    margin-bottom: 12px;
+  .why > :not(:empty) {
+    margin-top: 12px;
     overflow-wrap: anywhere;
   }
-  .failure:not(:empty) {
-    margin-top: 12px;
+  .failure {
     color: var(--broken);
   }
-  @media (max-width: 699px) {
+  @media (pointer: coarse), (max-width: 699px) {
     label {
-      height: 44px;
+      min-height: 44px;
     }
   }
 `;

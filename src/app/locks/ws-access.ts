@@ -33,6 +33,8 @@ export class WsAccess extends LitElement {
   @property({ attribute: false }) view: SessionView | undefined;
   /** Changes each time that Share opens. */
   @property({ attribute: false }) opened = 0;
+  /** False while a guest link is chosen in Share. Choosing a kind here chooses the whole space. */
+  @property({ attribute: false }) isChosen = true;
   @state() private kind: LinkKind = 'edit';
   @state() private isLocking = false;
   @state() private failure: TemplateResult | string = '';
@@ -59,13 +61,14 @@ export class WsAccess extends LitElement {
   }
   async #choose(session: SpaceSession, kind: LinkKind): Promise<void> {
     this.kind = kind;
+    tell(this, 'access-pressed');
     if (!this.#isUnchosen) return;
     (this.#locks.locks ?? (await session.locks())).link('edit');
     this.requestUpdate();
   }
   protected override updated(): void {
     const meaning = this.kind === 'edit' ? sharing.meaning : words.reading;
-    tell(this, 'link-chosen', { link: this.#link, meaning });
+    tell(this, 'link-chosen', { link: this.#link, kind: this.kind, meaning });
   }
 
   async #allowReading(session: SpaceSession, locks: Locks): Promise<void> {
@@ -100,7 +103,7 @@ export class WsAccess extends LitElement {
       else tell(this, 'lock-asked', { type: 'reading' });
     };
     return html`${says(words.needsLock)}
-      <button type="button" class="button primary" aria-disabled=${this.isLocking} @click=${allow}>
+      <button type="button" class="button" aria-disabled=${this.isLocking} @click=${allow}>
         ${this.isLocking ? newLock.busy : mayLock ? words.allow : words.allowAsOffer}
       </button>
       <p class="failure">${this.failure}</p>`;
@@ -114,7 +117,7 @@ export class WsAccess extends LitElement {
         <input
           type="radio"
           name="kind"
-          .checked=${live(kind === this.kind && !this.#isUnchosen)}
+          .checked=${live(this.isChosen && kind === this.kind && !this.#isUnchosen)}
           @change=${() => void this.#choose(session, kind)}
         />${words[kind]}
       </label>`;
@@ -126,7 +129,7 @@ export class WsAccess extends LitElement {
               ${choice('edit')} ${choice('read')}
             </fieldset>`
       }
-      <div class="why" aria-live="polite">${this.#why(session)}</div>`;
+      <div class="why" aria-live="polite">${this.isChosen ? this.#why(session) : nothing}</div>`;
   }
 }
 
@@ -135,7 +138,12 @@ declare global {
     'ws-access': WsAccess;
   }
   interface HTMLElementEventMap {
+    'access-pressed': CustomEvent<null>;
     /** `link` is empty if there is none. `meaning` is for a template. */
-    'link-chosen': CustomEvent<{ readonly link: string; readonly meaning: readonly unknown[] }>;
+    'link-chosen': CustomEvent<{
+      readonly link: string;
+      readonly kind: LinkKind;
+      readonly meaning: readonly unknown[];
+    }>;
   }
 }

@@ -266,6 +266,7 @@ describe('Share', () => {
     open();
     await shareReading();
     await expect.element(link()).toHaveValue(locks.readingLink);
+    await page.getByText('Options').click();
     await expect.element(page.getByText('They can’t change anything.')).toBeVisible();
     await userEvent.keyboard('{Escape}');
     await button('Share').click();
@@ -313,6 +314,7 @@ describe('Share', () => {
       locks.show({ lock: lockOf([0, 1, 2, 3]), links });
       open();
       await button('Share').click();
+      await page.getByText('Options').click();
       await page.getByText('Manage links').click();
       await expect.element(page.getByText('used by Bo and a device you haven’t met')).toBeVisible();
       await button('Make a new link…').click();
@@ -331,6 +333,7 @@ describe('Share', () => {
       Promise.reject(Object.assign(new Error('unreadable'), { isHistoryAwaited: true }));
     open();
     await button('Share').click();
+    await page.getByText('Options').click();
     await page.getByText('Manage links').click();
     await button('Make a new link…').click();
     const cause = page.getByText('this device is still waiting for the history');

@@ -8,7 +8,8 @@ import { t } from '../../ui/messages.ts';
 
 export const words = {
   label: t('mailbox.label', 'Keep an encrypted copy on the server'),
-  proposed: t('mailbox.proposed', 'People can then open the link while you’re away.'),
+  proposed: t('mailbox.proposed', 'Copying turns this on, so the link opens while you’re away.'),
+  leaveOff: t('mailbox.leaveOff', 'Leave it off'),
   onlyWhileOpen: t(
     'mailbox.onlyWhileOpen',
     'They can open it only while you or another member has this space open.',

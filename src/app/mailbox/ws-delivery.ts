@@ -20,10 +20,6 @@ const styles = css`
     display: grid;
     gap: 4px;
     margin-top: 12px;
-    padding: 10px 12px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    background: var(--sheet);
     font-size: 14px;
     line-height: 20px;
   }
@@ -33,6 +29,11 @@ const styles = css`
   }
   .state .icon {
     margin-top: 1px;
+  }
+  button {
+    min-height: 24px;
+    color: var(--thread);
+    font-weight: 600;
   }
   b {
     font-weight: 600;
@@ -62,7 +63,7 @@ export class WsDelivery extends LitElement {
   @property({ attribute: false }) view: SessionView | undefined;
   /** The link that is shown, and how often Share was opened: after either changes, somebody is waiting. */
   @property({ attribute: false }) occasion = '';
-  /** The switch shows on, but nothing is uploaded yet, so the person can still switch it off. */
+  /** Nobody has chosen yet, so taking the link switches the copy on. */
   #isProposed = false;
   /** Not through `view`, which lags: "you can close this device" must end with the next change. */
   readonly #following = new Following<MailboxSession>(this, mailbox =>
@@ -79,7 +80,7 @@ export class WsDelivery extends LitElement {
     else if (this.mailbox.isUndecided) this.#isProposed = true;
   }
 
-  /** The link was taken or the dialog closed: what the switch shows takes effect. */
+  /** The link was copied, sent, or shown as a QR code. */
   takeDefault(): void {
     if (this.#isProposed) this.#choose(true);
   }
@@ -98,11 +99,14 @@ export class WsDelivery extends LitElement {
     const lever = html`<ws-switch
       labelled
       label=${words.label}
-      .checked=${live(isOn || this.#isProposed)}
+      .checked=${live(isOn)}
       @change=${(event: Event) => this.#choose((event.currentTarget as WsSwitch).checked)}
     ></ws-switch>`;
+    const proposal = html`<p>
+      ${words.proposed} <button type="button" @click=${() => this.#choose(false)}>${words.leaveOff}</button>
+    </p>`;
     return html`${!view.isReader && (isOn || isOffered === true) ? lever : nothing}
-      <div class="state" role="status">${this.#isProposed ? words.proposed : stateOf(mailbox, view)}</div>`;
+      <div class="state" role="status">${this.#isProposed ? proposal : stateOf(mailbox, view)}</div>`;
   }
 }
 

@@ -141,7 +141,6 @@ export const words = {
   check: t('joining.check', 'Check the connection'),
   returning: t('joining.returning', 'I had this space before'),
   turnOn: t('joining.turnOn', 'Turn on the network'),
-  yourName: t('joining.yourName', 'Meanwhile: what should others call you?'),
 } as const;
 
 /** Shown in place of a page of which nothing is here yet. */

@@ -7,8 +7,25 @@ import { bold } from '../../ui/bold.ts';
 import { rich, t } from '../../ui/messages.ts';
 
 export const words = {
-  title: t('sharing.title', 'Share this space'),
-  inviteMembers: t('sharing.inviteMembers', 'Or invite members to the whole space'),
+  title: t('sharing.title', 'Share'),
+  what: t('sharing.what', 'What to share'),
+  document: {
+    page: t('sharing.document.page', 'This page'),
+    poll: t('sharing.document.poll', 'This poll'),
+    bookings: t('sharing.document.bookings', 'This sheet'),
+  },
+  forGuests: t('sharing.forGuests', 'For guests, who see nothing else'),
+  space: t('sharing.space', 'The whole space'),
+  forMembers: t('sharing.forMembers', 'For members'),
+  gives: {
+    edit: t('sharing.gives.edit', 'Anyone with the link can read and edit everything'),
+    read: t('sharing.gives.read', 'Anyone with the link can read everything'),
+  },
+  options: t('sharing.options', 'Options'),
+  guestLink: t('sharing.guestLink', 'Guest link'),
+  copyGuestLink: t('sharing.copyGuestLink', 'Copy guest link'),
+  showQr: t('sharing.showQr', 'Show a QR code'),
+  copyLink: t('sharing.copyLink', 'Copy link'),
   close: t('sharing.close', 'Close'),
   link: t('sharing.link', 'Invitation link'),
   copy: t('sharing.copy', 'Copy'),
@@ -33,7 +50,6 @@ export const words = {
     'sharing.localOnly',
     'A “localhost” link only works on this computer. To invite phones on this network, start Peerloom with --lan.',
   ),
-  yourName: t('sharing.yourName', 'What should others call you?'),
   trouble: t('sharing.trouble', 'Trouble connecting?'),
   compare: t('sharing.compare', 'Not sure it’s the right space? Both of you should see these words here:'),
 

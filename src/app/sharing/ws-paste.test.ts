@@ -13,6 +13,7 @@ const root = screenForEach();
 async function open(): Promise<void> {
   showSpace(root(), new PlainSession('words'), { joining: false });
   await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByText('Options').click();
   await page.getByText('Trouble connecting?').click();
 }
 const box = (name: string) => page.getByRole('textbox', { name });
@@ -40,9 +41,10 @@ test(
     await page.viewport(1280, 800);
     showSpace(root(), new PlainSession('words'), { joining: false });
     await page.getByRole('button', { name: 'Share' }).click();
-    await expectFocus(box('Invitation link'));
+    await expectFocus(page.getByRole('button', { name: 'Copy link' }));
+    await userEvent.keyboard('{Shift>}{Tab}{Tab}{/Shift}{Enter}');
     await expect.element(page.getByText('Trouble connecting?')).toBeVisible();
-    await userEvent.keyboard('{Tab}{Tab}{Tab}{Enter}{Tab}{Enter}');
+    await userEvent.keyboard('{Tab}{Tab}{Enter}{Tab}{Enter}');
     await expect.element(box('Code to send')).toHaveValue('an offer');
     (box('Code they replied with').element() as HTMLElement).focus();
     await userEvent.keyboard('an answer{Tab}{Enter}');

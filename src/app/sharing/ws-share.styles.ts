@@ -1,82 +1,137 @@
 import { css } from 'lit';
 
 export const styles = css`
-  .for-guests {
-    margin-top: 16px;
-  }
-  .head + .for-guests {
-    margin-top: 0;
-    margin-bottom: 16px;
-    padding-bottom: 16px;
-    border-bottom: 1px solid var(--line);
-  }
-  .for-guests .primary {
-    display: flex;
-    margin-top: 8px;
-  }
-  .for-guests + h3 {
-    margin-bottom: 8px;
-    font-size: 15px;
-  }
-  .tick {
-    margin-bottom: 12px;
-  }
-  h2 {
-    font: 600 20px/32px var(--read);
-  }
-  /* It loads later, and must not move the link from under the pointer. */
-  ws-access {
-    display: block;
-    min-height: 48px;
-  }
-  .row {
-    display: flex;
-    gap: 8px;
-    margin-bottom: 16px;
-  }
-  input,
-  .text {
-    min-width: 0;
-    min-height: 36px;
-    padding: 0 10px;
-    border: 1px solid var(--line-control);
-    border-radius: var(--radius);
-    background: var(--sheet);
-  }
-  .link {
-    flex: 1;
-    color: var(--ink-2);
-    font: 13px/20px var(--mono);
-    text-overflow: ellipsis;
-  }
-  .link::selection {
-    background: var(--selection);
-    color: var(--ink);
-  }
-  input:focus {
-    border-color: var(--thread);
-    outline: 1px solid var(--thread);
-    outline-offset: 0;
-  }
-  .copy {
-    min-width: 100px;
-    min-height: 36px;
-  }
-  p + p,
-  ws-delivery + p {
-    margin-top: 12px;
-  }
-  p.sr-only {
-    margin: 0;
+  dialog {
+    overflow-wrap: anywhere;
   }
   b {
     font-weight: 600;
+  }
+  dialog > fieldset {
+    margin: 0;
+  }
+  .card {
+    margin-bottom: 12px;
+    padding: 14px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-2);
+    background: var(--sheet);
+  }
+  .card.chosen {
+    border-color: var(--thread);
+    background: var(--thread-soft);
+  }
+  .card > label {
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    cursor: pointer;
+  }
+  .card > label input {
+    flex: none;
+    width: 22px;
+    height: 22px;
+    margin: 0;
+    accent-color: var(--thread);
+  }
+  .says {
+    flex: 1;
+    color: var(--ink-2);
+    line-height: 20px;
+  }
+  .says b {
+    display: block;
+    color: var(--ink);
+    font-size: 17px;
+    line-height: 24px;
+  }
+  .tiles {
+    display: grid;
+    grid-template-columns: auto auto;
+    gap: 3px;
+    color: var(--ink-2);
+  }
+  .tiles i {
+    display: grid;
+    place-items: center;
+    width: 30px;
+    height: 30px;
+    border-radius: var(--radius);
+    background: var(--shade);
+  }
+  .tiles.guests i {
+    background: var(--thread);
+    color: var(--on-thread);
+  }
+  .tiles.guests i + i {
+    border: 1px dashed var(--line-control);
+    background: none;
+  }
+  .card > p:not(:empty),
+  .options > p {
+    margin-top: 10px;
+    color: var(--ink-2);
+    font-size: 14px;
+    line-height: 20px;
+  }
+  .card > p[role='alert'] {
+    color: var(--broken);
+  }
+  /* It loads later, and must not move the button from under the pointer. */
+  ws-access {
+    display: block;
+    min-height: 38px;
+    margin-top: 12px;
+  }
+  summary {
+    padding: 12px 0 10px;
+    color: var(--ink-2);
+    font-size: 14px;
+    cursor: pointer;
+  }
+  .options > summary {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    min-height: 44px;
+    padding: 0 4px;
+    color: var(--ink);
+    font-size: 15px;
+    font-weight: 600;
+  }
+  .options > summary::-webkit-details-marker {
+    display: none;
+  }
+  .options > summary span {
+    flex: 1;
+  }
+  .options[open] > summary :last-child {
+    rotate: 180deg;
+  }
+  h3 {
+    margin-top: 16px;
+    padding-top: 12px;
+    border-top: 1px solid var(--line);
+    font-size: 15px;
+  }
+  small {
+    color: var(--ink-2);
+    font-size: 14px;
+  }
+  .guests:is(ul) {
+    max-height: 240px;
+    overflow-y: auto;
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+    margin: 12px 0;
   }
   .camera {
     display: flex;
     align-items: center;
     gap: 16px;
-    margin-top: 16px;
     color: var(--ink-2);
     font-size: 14px;
     line-height: 20px;
@@ -85,45 +140,45 @@ export const styles = css`
     flex: none;
     width: 164px;
   }
-  .called {
-    display: grid;
-    gap: 4px;
-    margin-top: 16px;
-    font-size: 14px;
-    line-height: 20px;
+  dialog .choices {
+    margin-top: 8px;
   }
-  .note {
-    display: flex;
-    gap: 10px;
-    padding: 10px 12px;
-    border: 1px solid var(--line);
+  .link {
+    flex: 1 1 160px;
+    min-width: 0;
+    min-height: 36px;
+    padding: 0 10px;
+    border: 1px solid var(--line-control);
     border-radius: var(--radius);
     background: var(--sheet);
+    color: var(--ink-2);
+    font: 13px/20px var(--mono);
+    text-overflow: ellipsis;
+  }
+  .link::selection {
+    background: var(--selection);
+    color: var(--ink);
+  }
+  .copy {
+    min-width: 140px;
+    min-height: 36px;
+  }
+  .note {
+    flex-basis: 100%;
     font-size: 14px;
     line-height: 20px;
   }
-  summary {
-    padding: 12px 0 10px;
-    color: var(--ink-2);
-    font-size: 14px;
-    cursor: pointer;
-  }
   @media (max-width: 699px) {
-    dialog {
-      padding: 8px 16px 20px;
-    }
     ws-access {
-      min-height: 56px;
+      min-height: 46px;
     }
-    .row {
-      flex-direction: column;
-    }
-    .row > input,
-    input,
-    .text {
-      flex: none;
-      width: 100%;
+    .link {
+      flex-basis: 100%;
       min-height: 44px;
+      font-size: 16px;
+    }
+    .copy {
+      min-height: 48px;
       font-size: 16px;
     }
   }

@@ -1,28 +1,37 @@
-/** The invitation: the link, one sentence on what it means to have it, and a code for a camera. */
+/**
+ * Share: one document for guests or the whole space for members, and one button that copies the link. Opening it
+ * creates nothing. A guest link, and the server's copy, come into being when the link is taken.
+ */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { preload } from '../chunks.ts';
+import { live } from 'lit/directives/live.js';
 import { icons } from '../../ui/all-icons.ts';
-import { isDrawnName } from '../people/first-profile.ts';
-import { nameField } from '../people/name-field.ts';
-import type { SpaceSession } from '../session/space-session.ts';
-import type { SessionView } from '../session/session-controller.ts';
-import { dialogStyles } from '../../ui/dialog.styles.ts';
+import { showModal } from '../../ui/back.ts';
 import { base } from '../../ui/base.styles.ts';
+import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { formStyles } from '../../ui/form.styles.ts';
+import { load, preload } from '../chunks.ts';
 import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
+import { canHaveGuests } from '../documents/guest-links.ts';
+import type { GuestLinkPanel, PanelHost } from '../guests/guest-link-panel.ts';
+import { frameWords } from '../session/frame-words.ts';
+import { findPublicRoot, forOthers, isLocalOnly } from '../session/public-root.ts';
+import type { SessionView } from '../session/session-controller.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { copyText } from './copy-text.ts';
 import { words } from './words.ts';
 import { styles } from './ws-share.styles.ts';
-import { showModal } from '../../ui/back.ts';
-import { canHaveGuests, guestLinkWords, openGuestLink } from '../documents/guest-links.ts';
-import { findPublicRoot, forOthers, isLocalOnly } from '../session/public-root.ts';
 
 const copiedMs = 2500;
+
+type Audience = 'guests' | 'members';
+type SharedKind = keyof typeof words.document;
 
 @customElement('ws-share')
 export class WsShare extends LitElement {
   static override styles = [base, dialogStyles, formStyles, styles];
 
+  /** The link of the whole space. Empty: there is none of the chosen kind. */
   @property() invitation = '';
   @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ attribute: false }) view: SessionView | undefined;
@@ -31,40 +40,147 @@ export class WsShare extends LitElement {
   @state() private leads = true;
   /** Counts the openings: each begins with the link that this device came by. */
   @state() private opened = 0;
-  /** What the link gives. */
+  /** What the link of the whole space gives, in a word and in full. */
+  @state() private access: 'edit' | 'read' = 'edit';
   @state() private meaning: readonly unknown[] = [];
-  /** Nobody has chosen our name yet, so the dialog asks for it. */
-  @state() private isUnnamed = false;
+  /** Undefined until the person chooses. */
+  @state() private chosen: Audience | undefined;
+  @state() private showsOptions = false;
+  @state() private panel: GuestLinkPanel | 'failed' | undefined;
   @state() private copied: 'not-yet' | 'copied' | 'refused' = 'not-yet';
   @query('dialog') private dialog!: HTMLDialogElement;
   @query('.link') private input!: HTMLInputElement | null;
+  /** The document whose guest link was asked for from its menu or its bar. */
+  #askedFor: ListedDocument | undefined;
+  #panelLoading: Promise<GuestLinkPanel | undefined> | undefined;
+  #opening = new AbortController();
   #timer: number | undefined;
 
-  async show(invitation: string): Promise<void> {
+  async show(invitation: string, forGuests?: ListedDocument): Promise<void> {
+    const isReader = this.session?.isReader === true;
+    this.#opening.abort();
+    this.#opening = new AbortController();
+    this.#askedFor = forGuests;
+    this.#panelLoading = undefined;
+    this.panel = undefined;
+    this.chosen = forGuests && 'guests';
     this.invitation = invitation;
     this.copied = 'not-yet';
     this.opened++;
     this.leads = true;
-    this.meaning = this.session?.isReader === true ? [] : words.meaning;
-    this.isUnnamed = this.view !== undefined && isDrawnName(this.view.profile.name);
+    // Someone who asks for a link that exists has come to manage it, and under two locks only a new link helps.
+    const hasLink = this.session?.guestLinks?.().some(link => link.documentId === forGuests?.documentId);
+    this.showsOptions = hasLink === true || this.session?.lockState()?.lock?.isSeveral === true;
+    this.access = isReader ? 'read' : 'edit';
+    this.meaning = isReader ? [] : words.meaning;
     // Most people want only the link; if the rest does not load, they still have that.
     preload('withoutServer', 'locks');
     void this.session?.loadMailbox?.().then(() => this.requestUpdate());
     void findPublicRoot().then(() => this.requestUpdate());
     await this.updateComplete;
     showModal(this.dialog);
-    (this.renderRoot.querySelector<HTMLElement>('.for-guests .primary') ?? this.input)?.focus();
+    this.renderRoot.querySelector<HTMLElement>('.copy')?.focus();
   }
 
-  /** Undefined where a guest would land anyway. */
-  get #document(): ListedDocument | undefined {
-    const { current, documents, absence, atHome, atSettings } = this.documents ?? {};
-    const isFirst = current?.documentId === documents?.[0]?.documentId;
-    return isFirst || absence !== undefined || atHome === true || atSettings === true ? undefined : current;
+  get #shown(): ListedDocument | undefined {
+    const { current, absence, atHome, atSettings } = this.documents ?? {};
+    return absence !== undefined || atHome === true || atSettings === true ? undefined : current;
   }
+  /** The document that the invitation can lead to. Undefined where a newcomer would land anyway. */
+  get #landing(): ListedDocument | undefined {
+    return this.#shown?.documentId === this.documents?.documents[0]?.documentId ? undefined : this.#shown;
+  }
+  /** The document that can have a guest link on this server. */
+  get #forGuests(): ListedDocument | undefined {
+    const { session } = this;
+    const shown = this.#shown;
+    if (this.#askedFor !== undefined || session === undefined || shown === undefined) return this.#askedFor;
+    // The server's answer may still be on its way. Until then, the whole space must not be what a poll offers.
+    return session.mailbox?.status.isOffered !== false && canHaveGuests(session, shown) ? shown : undefined;
+  }
+  /** Whoever shares a poll or a sheet usually wants answers, not members. */
+  get #audience(): Audience {
+    const document = this.#forGuests;
+    if (document === undefined) return 'members';
+    return this.chosen ?? (document.kind === 'page' ? 'members' : 'guests');
+  }
+  get #guestPanel(): GuestLinkPanel | undefined {
+    return this.panel === 'failed' ? undefined : this.panel;
+  }
+  /** Empty while the chosen link does not exist. */
   get #href(): string {
+    if (this.#audience === 'guests') return this.#guestPanel?.href ?? '';
+    if (this.invitation === '') return '';
     const link = forOthers(this.invitation);
-    return this.leads && this.#document ? `${link}/${this.#document.documentId}` : link;
+    return this.leads && this.#landing ? `${link}/${this.#landing.documentId}` : link;
+  }
+
+  protected override willUpdate(): void {
+    if (this.opened > 0 && !this.#opening.signal.aborted && this.#audience === 'guests')
+      void this.#loadPanel();
+  }
+
+  readonly #panelHost: PanelHost = {
+    update: () => this.requestUpdate(),
+    refocus: () => {
+      this.dialog.focus();
+      this.requestUpdate();
+    },
+    close: () => this.dialog.close(),
+    copy: text => void this.#copy(text),
+  };
+
+  #loadPanel(): Promise<GuestLinkPanel | undefined> {
+    const { session } = this;
+    const document = this.#forGuests;
+    const { signal } = this.#opening;
+    const open = async (): Promise<GuestLinkPanel | undefined> => {
+      if (session === undefined || document === undefined) return undefined;
+      try {
+        const [chunk] = await Promise.all([load.guests(), findPublicRoot()]);
+        const panel = await chunk.GuestLinkPanel.open(this.#panelHost, session, document, signal);
+        if (!signal.aborted) this.panel = panel;
+        return panel;
+      } catch (error) {
+        console.error(error);
+        if (!signal.aborted) this.panel = 'failed';
+        return undefined;
+      }
+    };
+    this.#panelLoading ??= open();
+    return this.#panelLoading;
+  }
+
+  readonly #linkTaken = (): void => {
+    if (this.#audience === 'members' && this.session?.mailbox !== undefined)
+      this.renderRoot.querySelector('ws-delivery')?.takeDefault();
+  };
+  /** The chosen link. A guest link is made now if there is none. */
+  #takeLink(): string | Promise<string> {
+    this.#linkTaken();
+    if (this.#audience === 'members' || this.#href !== '') return this.#href;
+    return this.#loadPanel().then(panel => panel?.ensureLink() ?? '');
+  }
+
+  async #copy(text: string | Promise<string>): Promise<void> {
+    const isCopied = await copyText(text);
+    // The panel says why there is no link.
+    if ((await text) === '') return;
+    this.copied = isCopied ? 'copied' : 'refused';
+    window.clearTimeout(this.#timer);
+    if (isCopied) this.#timer = window.setTimeout(() => (this.copied = 'not-yet'), copiedMs);
+    await this.updateComplete;
+    if (!isCopied) this.input?.focus();
+  }
+
+  /** On a phone the system knows the people one writes to. */
+  get #canSend(): boolean {
+    return 'share' in navigator && matchMedia('(pointer: coarse)').matches;
+  }
+  #send(): void {
+    this.#linkTaken();
+    // Rejected if the person thinks better of it.
+    navigator.share({ url: this.#href }).catch(() => undefined);
   }
 
   /** Selects the whole link from its end to its beginning, so that the beginning is in view. */
@@ -73,21 +189,9 @@ export class WsShare extends LitElement {
     input.scrollLeft = 0;
   }
 
-  readonly #linkTaken = (): void => {
-    if (this.session?.mailbox !== undefined) this.renderRoot.querySelector('ws-delivery')?.takeDefault();
-  };
-
-  async #copy(): Promise<void> {
-    this.#linkTaken();
-    try {
-      await navigator.clipboard.writeText(this.#href);
-      this.copied = 'copied';
-    } catch {
-      this.copied = 'refused';
-      this.input?.focus();
-    }
-    window.clearTimeout(this.#timer);
-    this.#timer = window.setTimeout(() => (this.copied = 'not-yet'), copiedMs);
+  #choose(audience: Audience): void {
+    this.chosen = audience;
+    this.copied = 'not-yet';
   }
 
   /** A click beside the dialog, on its backdrop, closes it. */
@@ -102,7 +206,8 @@ export class WsShare extends LitElement {
     // oxlint-disable-next-line lit-a11y/click-events-have-key-events -- Escape closes a dialog already
     return html`<dialog
       aria-labelledby="title"
-      @close=${this.#linkTaken}
+      tabindex="-1"
+      @close=${() => this.dialog.open || this.#opening.abort()}
       @copy=${this.#linkTaken}
       @click=${(event: MouseEvent) => this.#clicked(event)}
     >
@@ -110,147 +215,162 @@ export class WsShare extends LitElement {
     </dialog>`;
   }
 
-  /** On a phone the system knows the people one writes to. */
-  get #canSend(): boolean {
-    return 'share' in navigator && matchMedia('(pointer: coarse)').matches;
-  }
-  #send(): void {
-    this.#linkTaken();
-    // Rejected if the person thinks better of it.
-    navigator.share({ url: this.#href }).catch(() => undefined);
-  }
-
   #body(): TemplateResult {
     const { session, view } = this;
+    const document = this.#forGuests;
+    const isForGuests = this.#audience === 'guests';
     return html`<div class="head">
         <h2 id="title">${words.title}</h2>
         <button type="button" class="close" @click=${() => this.dialog.close()}>
           ${icons.close}<span class="sr-only">${words.close}</span>
         </button>
       </div>
-      ${
-        this.#leadsToGuests
-          ? html`${this.#guestLink()}
-              <h3>${words.inviteMembers}</h3>`
-          : nothing
-      }
+      <fieldset>
+        <legend class="sr-only">${words.what}</legend>
+        ${document && this.#guestsCard(document)} ${this.#membersCard(document !== undefined)}
+      </fieldset>
+      <ws-lock-progress .session=${session} .view=${view}></ws-lock-progress>
+      <details
+        class="options"
+        .open=${live(this.showsOptions)}
+        @toggle=${({ target }: Event) => (this.showsOptions = (target as HTMLDetailsElement).open)}
+      >
+        <summary>${icons.settings}<span>${words.options}</span>${icons.down}</summary>
+        ${isForGuests ? this.#guestPanel?.options() : this.#memberOptions()}
+      </details>
+      ${this.#footer()}`;
+  }
+
+  #choice(audience: Audience, tiles: readonly unknown[], title: string, about: string, isRadio = true) {
+    return html`<label>
+      <span class="tiles ${audience}" aria-hidden="true">${tiles.map(tile => html`<i>${tile}</i>`)}</span>
+      <span class="says"><b dir="auto">${title}</b> <span>${about}</span></span>
+      <input
+        type="radio"
+        name="audience"
+        ?hidden=${!isRadio}
+        .checked=${live(audience === this.#audience)}
+        @change=${() => this.#choose(audience)}
+      />
+    </label>`;
+  }
+
+  #guestsCard(document: ListedDocument): TemplateResult {
+    const kind = document.kind as SharedKind;
+    const title = document.documentId === this.#shown?.documentId ? words.document[kind] : document.shown;
+    const isChosen = this.#audience === 'guests';
+    const summary =
+      this.panel === 'failed' ? html`<p role="alert">${frameWords.unloaded}</p>` : this.panel?.summary();
+    return html`<div class="card ${isChosen ? 'chosen' : ''}">
+      ${this.#choice('guests', [icons[kind], nothing, nothing, nothing], title, words.forGuests)}
+      ${isChosen ? summary : nothing}
+    </div>`;
+  }
+
+  #membersCard(isChoice: boolean): TemplateResult {
+    const { session, view, invitation } = this;
+    const isChosen = this.#audience === 'members';
+    const tiles = [icons.poll, icons.page, icons.board, icons.bookings];
+    const about = isChosen ? words.gives[this.access] : words.forMembers;
+    return html`<div class="card ${isChosen && isChoice ? 'chosen' : ''}">
+      ${this.#choice('members', tiles, words.space, about, isChoice)}
       <ws-access
         .session=${session}
         .view=${view}
         .opened=${this.opened}
+        .isChosen=${isChosen}
+        @access-pressed=${() => this.#choose('members')}
         @link-chosen=${({ detail }: HTMLElementEventMap['link-chosen']) => {
           if (detail.link !== this.invitation) this.copied = 'not-yet';
           this.invitation = detail.link;
+          this.access = detail.kind;
           this.meaning = detail.meaning;
         }}
       ></ws-access>
-      ${this.invitation === '' ? nothing : this.#link()}
       ${
-        this.isUnnamed && view !== undefined
-          ? html`<label class="called"
-              ><span>${words.yourName}</span>${nameField(this.session, 'text')}</label
-            >`
+        isChosen && invitation !== ''
+          ? html`<ws-delivery
+              .mailbox=${session?.mailbox}
+              .view=${view}
+              .occasion=${`${String(this.opened)} ${this.#href}`}
+            ></ws-delivery>`
           : nothing
       }
-      ${this.#leadsToGuests ? nothing : this.#guestLink()}
-      <ws-lock-progress .session=${session} .view=${view}></ws-lock-progress>
+    </div>`;
+  }
+
+  #memberOptions(): TemplateResult {
+    const { session, view } = this;
+    const landing = this.#landing;
+    const href = this.#href;
+    const leads =
+      landing &&
+      html`<label class="tick"
+        ><input
+          type="checkbox"
+          .checked=${this.leads}
+          @change=${() => (this.leads = !this.leads)}
+        />${words.leadsTo(landing.shown)}</label
+      >`;
+    return html`${
+        href === ''
+          ? nothing
+          : html`${leads}
+              <p>${this.meaning}</p>
+              ${this.#otherDevices(href)}`
+      }
       <ws-paste .texts=${session?.pasted} .spaceId=${session?.spaceId ?? ''}></ws-paste>
       <ws-links .session=${session} .view=${view}></ws-links>`;
   }
 
-  /** The document that is shown, if it can have a guest link on this server. */
-  get #forGuests(): ListedDocument | undefined {
-    const { session } = this;
-    const { current, absence, atHome, atSettings } = this.documents ?? {};
-    if (!session || !current || absence !== undefined || atHome === true || atSettings === true)
-      return undefined;
-    return session.mailbox?.status.isOffered === true && canHaveGuests(session, current)
-      ? current
-      : undefined;
-  }
-  /** Whoever shares a poll or a sheet usually wants answers, not members. */
-  get #leadsToGuests(): boolean {
-    return (this.#forGuests?.kind ?? 'page') !== 'page';
-  }
-
-  #guestLink(): TemplateResult | typeof nothing {
-    const { session } = this;
-    const current = this.#forGuests;
-    if (!session || !current) return nothing;
-    const open = (): void => {
-      this.dialog.close();
-      openGuestLink(this, session, current);
-    };
-    return html`<p class="for-guests">
-      ${guestLinkWords.only(current.shown)}
-      <button type="button" class="button ${this.#leadsToGuests ? 'primary' : ''}" @click=${open}>
-        ${guestLinkWords.open}
-      </button>
-    </p>`;
-  }
-
-  #link(): TemplateResult {
-    const [copied, invitation, document] = [this.copied, this.#href, this.#document];
-
-    return html`<div class="row">
-        <input
-          class="link"
-          readonly
-          aria-label=${words.link}
-          spellcheck="false"
-          .value=${invitation}
-          @focus=${(event: Event) => this.#select(event.currentTarget as HTMLInputElement)}
-        />
-        <button
-          type="button"
-          class="button ${this.#canSend || this.#leadsToGuests ? '' : 'primary'} copy"
-          @click=${() => void this.#copy()}
-        >
-          ${copied === 'copied' ? html`${icons.check}${words.copied}` : html`${icons.copy}${words.copy}`}
-        </button>
-        ${
-          this.#canSend
-            ? html`<button
-                type="button"
-                class="button ${this.#leadsToGuests ? '' : 'primary'}"
-                @click=${() => this.#send()}
-              >
-                ${icons.share}${words.send}
-              </button>`
-            : nothing
-        }
+  #otherDevices(href: string): TemplateResult {
+    if (isLocalOnly(href))
+      return html`<details>
+        <summary>${words.otherDevices}</summary>
+        <p>${words.localOnly}</p>
+      </details>`;
+    // Nobody reports a scan, so showing the code counts as taking the link.
+    return html`<details @toggle=${this.#linkTaken}>
+      <summary>${words.showQr}</summary>
+      <div class="camera">
+        <ws-qr .text=${href} label=${words.qr}></ws-qr>
+        <p>${words.scan}</p>
       </div>
+    </details>`;
+  }
+
+  #footer(): TemplateResult {
+    const { copied } = this;
+    const href = this.#href;
+    const isForGuests = this.#audience === 'guests';
+    const canCopy = isForGuests ? this.panel !== 'failed' && this.panel?.isPossible !== false : href !== '';
+    const field = html`<input
+      class="link"
+      readonly
+      aria-label=${isForGuests ? words.guestLink : words.link}
+      spellcheck="false"
+      .value=${href}
+      @focus=${(event: Event) => this.#select(event.currentTarget as HTMLInputElement)}
+    />`;
+    const send = html`<button type="button" class="button" @click=${() => this.#send()}>
+      ${icons.share}${words.send}
+    </button>`;
+    const label = isForGuests ? words.copyGuestLink : words.copyLink;
+    return html`<div class="choices">
+      ${copied === 'refused' ? html`<p class="note">${words.refusedHelp}</p>` : nothing}
+      ${href === '' ? nothing : field} ${href !== '' && this.#canSend ? send : nothing}
+      <button
+        type="button"
+        class="button primary copy"
+        aria-disabled=${canCopy ? nothing : 'true'}
+        @click=${() => canCopy && void this.#copy(this.#takeLink())}
+      >
+        ${copied === 'copied' ? html`${icons.check}${words.copied}` : html`${icons.copy}${label}`}
+      </button>
       <p class="sr-only" role="status">
         ${copied === 'copied' ? words.linkCopied : copied === 'refused' ? words.refused : ''}
       </p>
-      ${copied === 'refused' ? html`<p class="note">${words.refusedHelp}</p>` : nothing}
-      ${
-        document &&
-        html`<label class="tick"
-          ><input
-            type="checkbox"
-            .checked=${this.leads}
-            @change=${() => (this.leads = !this.leads)}
-          />${words.leadsTo(document.shown)}</label
-        >`
-      }
-      <p>${this.meaning}</p>
-      <ws-delivery
-        .mailbox=${this.session?.mailbox}
-        .view=${this.view}
-        .occasion=${`${String(this.opened)} ${invitation}`}
-      ></ws-delivery>
-      ${
-        isLocalOnly(invitation)
-          ? html`<details>
-              <summary>${words.otherDevices}</summary>
-              <p>${words.localOnly}</p>
-            </details>`
-          : html`<div class="camera">
-              <ws-qr .text=${invitation} label=${words.qr}></ws-qr>
-              <p>${words.scan}</p>
-            </div>`
-      }`;
+    </div>`;
   }
 }
 

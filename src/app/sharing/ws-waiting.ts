@@ -6,8 +6,6 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { preload } from '../chunks.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import { isDrawnName } from '../people/first-profile.ts';
-import { nameField } from '../people/name-field.ts';
 import { waitingWords, words } from './joining-words.ts';
 import type { PastedTexts } from '../session/network-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -22,15 +20,9 @@ export class WsWaiting extends LitElement {
   @property({ attribute: false }) view: SessionView | undefined;
   @property({ attribute: false }) texts: PastedTexts | undefined;
   @property({ attribute: false }) session: SpaceSession | undefined;
-  /** Nobody has chosen our name yet. The question stays while it is answered. */
-  @state() private isUnnamed = false;
   /** A newcomer has no vault, and is not shown the word. */
   @state() private isReturning = false;
   @query('h2') private heading!: HTMLElement | null;
-
-  protected override willUpdate(): void {
-    this.isUnnamed ||= this.view !== undefined && isDrawnName(this.view.profile.name);
-  }
 
   override focus(): void {
     this.heading?.focus();
@@ -58,7 +50,6 @@ export class WsWaiting extends LitElement {
             ? this.#paste()
             : nothing
       }
-      ${this.isUnnamed ? html`<label><span>${words.yourName}</span>${nameField(this.session, 'text')}</label>` : nothing}
       ${way === undefined && view.status.online ? this.#vault() : nothing}
     </section>`;
   }

@@ -4,6 +4,7 @@
  * a time there, and the focus goes in with it and comes back with it.
  */
 import { load } from '../chunks.ts';
+import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { PanelTab } from './ws-panel.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { MediaController, phone, wide } from '../../ui/media-controller.ts';
@@ -51,6 +52,7 @@ export class PanelsController {
     space.addEventListener('network-view-pressed', () => void this.showNetwork(this.network !== 'open'));
     space.addEventListener('network-view-closed', () => void this.showNetwork(false));
     space.addEventListener('share-pressed', () => void this.showShare());
+    space.addEventListener('guest-link-pressed', ({ detail }) => void this.showShare(detail));
     space.addEventListener('keydown', event => this.#key(event));
   }
 
@@ -127,11 +129,15 @@ export class PanelsController {
     else if (this.isPhone) network?.focusFirst();
   }
 
-  async showShare(): Promise<void> {
+  /** `forGuests`: its guest link is chosen. */
+  async showShare(forGuests?: ListedDocument): Promise<void> {
     await load.beside();
     const { session, share } = this.#space;
     // Opening Share must not make a link.
-    await share.show(session?.lockState()?.hasEditLink === false ? '' : (session?.shareLink() ?? ''));
+    await share.show(
+      session?.lockState()?.hasEditLink === false ? '' : (session?.shareLink() ?? ''),
+      forGuests,
+    );
   }
 
   #closeOthers(): void {

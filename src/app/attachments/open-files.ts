@@ -2,6 +2,7 @@
 import type { Files } from '../../space/files/files.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { useFiles } from '../../space/services/files.ts';
+import { guardClosing } from '../runtime/close-guards.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { additionsOf } from './additions.ts';
 
@@ -23,10 +24,8 @@ export function filesOf(session: SpaceSession, runtime: SpaceRuntime): Files {
   if (known !== undefined) return known;
   const files = useFiles(runtime);
   opened.set(session, files);
-  addEventListener('beforeunload', event => {
-    if (runtime.state === 'closed') return;
-    if (additionsOf(session).isBusy || holdsUnsafe(files, session)) event.preventDefault();
-  });
+  const isAtRisk = (): boolean => additionsOf(session).isBusy || holdsUnsafe(files, session);
+  guardClosing({ risk: 'files', isAtRisk }, runtime.stopped);
   return files;
 }
 

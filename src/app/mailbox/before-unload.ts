@@ -3,6 +3,7 @@ import { isLockUnsent } from '../../space/mailbox/promises.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { MailboxService } from '../../space/services/mailbox.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { guardClosing } from '../runtime/close-guards.ts';
 
 export function askWhileSending(mailbox: MailboxService, runtime: SpaceRuntime): void {
   const signal = runtime.stopped;
@@ -24,12 +25,12 @@ export function askWhileSending(mailbox: MailboxService, runtime: SpaceRuntime):
     isStaying = !sameDocument && url.startsWith(`${location.origin}/`);
   };
   navigation?.addEventListener('navigate', navigating, { signal });
-  const unloading = (event: Event): void => {
-    if (!isStaying && (mailbox.isSending || (!runtime.mustReopen && isRemovalUnsent()))) {
-      void mailbox.sync();
-      event.preventDefault();
-    }
+  const isAtRisk = (): boolean => mailbox.isSending || (!runtime.mustReopen && isRemovalUnsent());
+  const closing = (): boolean => {
+    const isLeaving = !isStaying;
     isStaying = false;
+    if (isLeaving) void mailbox.sync();
+    return isLeaving;
   };
-  addEventListener('beforeunload', unloading, { signal });
+  guardClosing({ risk: 'unsent', isAtRisk, closing }, signal);
 }

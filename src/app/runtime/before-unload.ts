@@ -1,12 +1,13 @@
 /** Asks before the tab closes while changes are unsaved. */
+import { guardClosing } from './close-guards.ts';
 import { carriedKeys, isDisconnected } from './disconnected.ts';
 import type { LocalSession } from './local-session.ts';
 
 export function askWhileUnsaved(session: LocalSession): void {
-  const unloading = (event: Event): void => {
+  const isAtRisk = (): boolean => {
     // Changes that a disconnected database refuses are carried to the next page.
     const isCarried = isDisconnected(session) && carriedKeys(session.spaceId).length > 0;
-    if (session.status().keeping.type !== 'kept' && !isCarried) event.preventDefault();
+    return session.status().keeping.type !== 'kept' && !isCarried;
   };
-  addEventListener('beforeunload', unloading, { signal: session.runtime.stopped });
+  guardClosing({ risk: 'unsaved', isAtRisk }, session.runtime.stopped);
 }

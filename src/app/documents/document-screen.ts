@@ -15,8 +15,6 @@ import { keepFocus } from '../../ui/keep-focus.ts';
 import { isLetter } from '../../ui/letter-key.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
 import { DirectoryController } from '../people/directory.ts';
-import { isDrawnName } from '../people/first-profile.ts';
-import { nameField } from '../people/name-field.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { Viewer } from './rename-traces.ts';
 import { words } from './editing-words.ts';
@@ -44,7 +42,6 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
   readonly #people = new DirectoryController(this);
   readonly #values = new ValuesController(this, (changes, author) => this.changed(changes, author));
   #noticed: Editing['lastDeleted'];
-  #asksName = false;
   /** The person's own choice, by the button Edit. */
   @state() private wantsToEdit: boolean | undefined;
   /** The controls that change the document itself are shown. */
@@ -109,7 +106,11 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
       )
     );
   }
-  protected editToggle(): TemplateResult {
+  /** The row below the title. */
+  protected tools(summary: string, menu: TemplateResult): TemplateResult {
+    return html`<div class="tools"><span role="status">${summary}</span>${this.#editToggle()}${menu}</div>`;
+  }
+  #editToggle(): TemplateResult {
     return html`<button
       type="button"
       class="button"
@@ -182,14 +183,6 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
         this.requestUpdate();
       },
     });
-  }
-
-  /** Asks a guest who has not chosen a name for one, from when `isNeeded` is first true. */
-  protected namePrompt(isNeeded: boolean, label: string = words.ownName): TemplateResult | typeof nothing {
-    // It stays once it is filled in, or the lines would move under the finger.
-    this.#asksName ||= isNeeded && !this.isReader && isDrawnName(this.session.profile().name);
-    if (!this.#asksName) return nothing;
-    return html`<label class="own-name">${label}${nameField(this.session, 'text')}</label>`;
   }
 
   /** What was deleted, the latest first, and the Undo notice. */

@@ -10,7 +10,6 @@ import { recordedTitle } from './dates/local-dates.ts';
 export const words = {
   description: t('editing.description', 'Description'),
   describe: t('editing.describe', 'Add a description'),
-  ownName: t('editing.ownName', 'Your own name'),
   forSomeone: {
     name: t('editing.forSomeone.name', 'Their name'),
     nameNeeded: t('editing.forSomeone.nameNeeded', 'Enter their name.'),

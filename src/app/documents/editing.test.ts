@@ -274,21 +274,17 @@ describe('people', () => {
     await expect.element(button('South, 1 vote: Yoko')).toBeVisible();
   });
 
-  test(
-    'a guest is asked for a name at the first vote, and it shows on earlier votes and cards',
-    { tags: 'rest' },
-    async () => {
-      session.setProfile({ name: 'Amber Brook', colour: 1 });
-      const [card] = readBoard(session.valuesOf(boardId).document).columns[0]!.cards;
-      const guest = { deviceId: device(0), ...session.profile() };
-      session.valuesOf(boardId).transact(assign(card!.id, guest, true, new Directory()));
-      await page.viewport(390, 780);
-      open(pollId);
-      await button(/^North, /).click();
-      await textbox('Your own name').fill('Benedikt');
-      await expect.element(button('North, 1 vote: Benedikt')).toBeVisible();
-      location.hash = documentHref(session.spaceId, boardId);
-      await expect.element(button('cloth, Benedikt')).toBeVisible();
-    },
-  );
+  test('a name that is given later shows on earlier votes and cards', { tags: 'rest' }, async () => {
+    session.setProfile({ name: 'Amber Brook', colour: 1 });
+    const [card] = readBoard(session.valuesOf(boardId).document).columns[0]!.cards;
+    const guest = { deviceId: device(0), ...session.profile() };
+    session.valuesOf(boardId).transact(assign(card!.id, guest, true, new Directory()));
+    await page.viewport(390, 780);
+    open(pollId);
+    await button(/^North, /).click();
+    session.setProfile({ name: 'Benedikt', colour: 1 });
+    await expect.element(button('North, 1 vote: Benedikt')).toBeVisible();
+    location.hash = documentHref(session.spaceId, boardId);
+    await expect.element(button('cloth, Benedikt')).toBeVisible();
+  });
 });

@@ -8,7 +8,6 @@ export const words = {
   close: t('news.close', 'Close'),
   comingUp: t('news.comingUp', 'Coming up'),
   nothingComing: t('news.nothingComing', 'No bookings, due cards or unanswered polls.'),
-  introduce: t('news.introduce', 'Say who you are…'),
   nothing: t('news.nothing', 'Nothing new.'),
   changed: t('news.changed', 'Changed since you looked'),
   allSeen: t('news.allSeen', 'Mark all as seen'),

@@ -25,7 +25,6 @@ import { frameWords } from '../session/frame-words.ts';
 import { documentHref } from '../session/route.ts';
 import { isWithdrawn, readGuests } from '../../guests/members/records.ts';
 import { examples } from '../documents/examples.ts';
-import { askName, needsName } from '../people/name-question.ts';
 import { shownNotice } from '../documents/notices.ts';
 import { withLocalDates } from '../../ui/wall-dates.ts';
 
@@ -40,7 +39,6 @@ export class WsNews extends LitElement {
   @property({ attribute: false }) session!: SpaceSession;
   @property({ attribute: false }) view!: DocumentsView;
   @state() private isOpen = false;
-  @state() private asksName = false;
   @query('dialog') private dialog!: HTMLDialogElement;
   readonly #following = new Following<News>(this, news => {
     const ended = new AbortController();
@@ -58,10 +56,6 @@ export class WsNews extends LitElement {
         },
         ended,
       );
-    ended.signal.addEventListener(
-      'abort',
-      this.session.subscribe(() => (this.asksName = needsName(this.session))),
-    );
     const unsubscribe = news.subscribe(fresh => {
       this.requestUpdate();
       for (const entry of fresh.filter(({ type }) => urgent.includes(type)))
@@ -88,7 +82,6 @@ export class WsNews extends LitElement {
   protected override willUpdate(): void {
     const { current, atHome, atSettings } = this.view;
     this.#following.follow(this.#news);
-    this.asksName = needsName(this.session);
     this.#news.show(atHome || atSettings ? undefined : current.documentId);
   }
 
@@ -152,9 +145,6 @@ export class WsNews extends LitElement {
         @click=${() => void this.#open()}
       >
         ${words.title} <span>${entries.length || nothing}</span>
-      </button>
-      <button type="button" class="open" ?hidden=${!this.asksName} @click=${() => void askName(this.session)}>
-        ${words.introduce}
       </button>
       <button
         type="button"

@@ -4,13 +4,19 @@ import { t } from '../../ui/messages.ts';
 export const words = {
   people: t('people.people', 'People'),
   yourName: t('people.yourName', 'Your name'),
-  name: t('people.name', 'Name'),
-  nameQuestion: (now: string) => ({
-    title: t('people.nameQuestion.title', 'What should the others call you?'),
-    text: t('people.nameQuestion.text', 'Until you say, they see “{now}”.', { now }),
-    no: t('people.nameQuestion.no', 'Not now'),
-    yes: t('people.nameQuestion.yes', 'Save'),
-  }),
+  namePrompt: {
+    title: t('people.namePrompt.title', 'What should others call you?'),
+    without: (name: string): string =>
+      t('people.namePrompt.without', 'Without a name, you appear as {name}.', { name }),
+    save: t('people.namePrompt.save', 'Save'),
+    skip: t('people.namePrompt.skip', 'Skip'),
+  },
+  visitors: (count: number): string =>
+    t('people.visitors', '{count, plural, one {# visitor} other {# visitors}}', { count }),
+  aboutVisitors: t(
+    'people.aboutVisitors',
+    'They opened a link, gave no name and changed nothing. Mail filters do that too. They still have access.',
+  ),
   yourColour: t('people.yourColour', 'Your colour'),
   colourOf: (initials: string): string => t('people.colourOf', '{initials}, your colour', { initials }),
   you: (otherTabs: number): string =>
@@ -19,8 +25,6 @@ export const words = {
       : t('people.you.youInTab', 'You, in {count, plural, one {# tab} other {# tabs}}', {
           count: 1 + otherTabs,
         }),
-  /** Beside a name that nobody has chosen. */
-  nameYourself: t('people.nameYourself', 'You. What should others call you?'),
   anotherDevice: t('people.anotherDevice', 'Another device'),
   more: (name: string): string => t('people.more', '{name}: more', { name }),
   follow: t('people.follow', 'Follow'),

@@ -1,6 +1,15 @@
 import { css } from 'lit';
 
 export const styles = css`
+  .visitors > :is(summary, p) {
+    color: var(--ink-2);
+    font-size: 14px;
+    line-height: 20px;
+  }
+  .visitors > summary {
+    padding-block: 12px;
+    cursor: pointer;
+  }
   :host {
     display: block;
   }

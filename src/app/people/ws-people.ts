@@ -77,7 +77,7 @@ export class WsPeople extends LitElement {
       </button>
       ${nameField(this.session, 'name', words.yourName)}
       <p class="line">
-        ${[isUnnamed ? words.nameYourself : words.you(devices.ownTabs.length), ...notes.filter(note => note !== '')].join(' · ')}
+        ${[words.you(devices.ownTabs.length), ...notes.filter(note => note !== '')].join(' · ')}
       </p>
       <fieldset id="hues" ?hidden=${!this.choosing}>
         <legend class="sr-only">${words.yourColour}</legend>
@@ -174,6 +174,8 @@ export class WsPeople extends LitElement {
     const { view } = this;
     if (view === undefined) return nothing;
     const { others } = view.devices;
+    const isVisitor = ({ key }: DeviceView): boolean => view.visitors?.includes(key as DeviceId) === true;
+    const visitors = others.filter(isVisitor);
     const initials = initialsAmong(
       [view.profile, ...others.map(({ profile }) => profile)].map(({ name }) => name),
     );
@@ -182,11 +184,26 @@ export class WsPeople extends LitElement {
       <ul>
         ${this.#self(view, initials(view.profile.name))}
         ${repeat(
-          others,
+          others.filter(device => !isVisitor(device)),
           device => device.key,
           device => this.#device(device, initials),
         )}
       </ul>
+      ${
+        visitors.length === 0
+          ? nothing
+          : html`<details class="visitors">
+              <summary>${words.visitors(visitors.length)}</summary>
+              <p>${words.aboutVisitors}</p>
+              <ul>
+                ${repeat(
+                  visitors,
+                  device => device.key,
+                  device => this.#device(device, initials),
+                )}
+              </ul>
+            </details>`
+      }
       ${others.length > 0 ? nothing : this.#alone()} ${this.#removed(view)} ${this.#undos()}
       <ws-lock-progress .session=${this.session} .view=${view}></ws-lock-progress>
     </section>`;

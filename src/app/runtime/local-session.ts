@@ -280,6 +280,9 @@ export class LocalSession implements SpaceSession {
   shownStatus(): ReturnType<Replica['status']> {
     return countedInChanges(this.status(), this.replica);
   }
+  get visitors(): Upkeep['visitors'] {
+    return this.#upkeep?.visitors;
+  }
   isSlowed(): boolean {
     return [...this.replica.links].some(({ linkId }) => this.mesh.routeOf(linkId) === 'slowed');
   }

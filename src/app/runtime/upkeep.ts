@@ -14,6 +14,7 @@ import { lossesIn, untypedKeyOf } from '../merge/losses.ts';
 import { openEntries } from '../merge/open-entries.ts';
 import { PersonCopies } from '../../space/persons/person-copies.ts';
 import type { Replica } from '../../replica/replica.ts';
+import { Visitors } from '../people/visitors.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { LocalGroup } from './local-group.ts';
 import { cutOf } from '../../space/locks/lock-context.ts';
@@ -48,6 +49,7 @@ function rejoinLineEnds(session: Session, window: Batches, typedLines: TypedLine
 
 export class Upkeep {
   readonly persons: PersonCopies;
+  readonly visitors: Visitors | undefined;
   readonly #session: Session;
   readonly #catalogueId: DocumentId;
   readonly #changed: () => void;
@@ -71,6 +73,7 @@ export class Upkeep {
     this.#catalogueId = catalogueId;
     this.#changed = changed;
     this.persons = new PersonCopies(session.catalogue, session.spaceId);
+    this.visitors = session.runtime && new Visitors(session, session.runtime, changed);
     const stored = keptChoice(this.#searchedKey) ?? '[[], []]';
     const [clock, frontier] = JSON.parse(stored) as [[ReplicaId, number][], BatchId[]];
     this.#searched = { clock: new Map(clock), frontier };

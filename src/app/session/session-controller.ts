@@ -57,6 +57,8 @@ export interface SessionView {
   /** By device, as `Naming.notes`. */
   readonly nameNotes?: Readonly<Record<string, readonly string[]>>;
   readonly devices: DevicesView;
+  /** Those of `devices` that People folds away. `calm` leaves them out. */
+  readonly visitors?: readonly DeviceId[];
   /** The browser has promised not to clear this device's copy. */
   readonly isProtected: boolean;
   readonly profile: Profile;
@@ -189,7 +191,7 @@ export class SessionController {
       needsLink: deviceId => needsLink(session, deviceId),
     });
     const missing = session.missing();
-    const calm = this.#calmOf(status);
+    const calm = this.#calmOf(session.visitors?.leaveOut(status) ?? status);
     const view = {
       status,
       calm,
@@ -204,6 +206,7 @@ export class SessionController {
         ]),
       ),
       devices,
+      visitors: session.visitors?.among(status) ?? [],
       isProtected: session.isProtected(),
       profile: session.profile(),
       networkSwitch: status.online || (!navigator.onLine && (before?.networkSwitch ?? true)),
@@ -234,11 +237,9 @@ export class SessionController {
       keysFirst(() => {
         this.#endDip();
         // Takes the status as it is by now: what came since is no news of its own.
+        const present = this.#session?.shownStatus?.() ?? this.#session?.status() ?? status;
         if (this.view !== undefined)
-          this.view = {
-            ...this.view,
-            calm: this.#session?.shownStatus?.() ?? this.#session?.status() ?? status,
-          };
+          this.view = { ...this.view, calm: this.#session?.visitors?.leaveOut(present) ?? present };
         this.#read();
       });
     }, dipMs);

@@ -153,6 +153,10 @@ export interface SpaceSession {
   vault?(): Promise<VaultSession>;
   /** `status`, with changes counted as History counts them, and not in batches. */
   shownStatus?(): SyncStatus;
+  /** Undefined until the code that finds them has loaded (people/visitors.ts). */
+  readonly visitors?:
+    | { among(status: SyncStatus): readonly DeviceId[]; leaveOut(status: SyncStatus): SyncStatus }
+    | undefined;
   /** Loads their code. Absent where there is no disk and no network. */
   files?(): Promise<Files>;
   /** Undefined until `loadMailbox` has succeeded. `subscribe` tells of changes. */

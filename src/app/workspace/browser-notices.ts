@@ -14,7 +14,6 @@ import { settingsHref } from '../session/route.ts';
 import { isSafariTab } from '../session/safari.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { words } from './browser-words.ts';
-import { askName, needsName } from '../people/name-question.ts';
 
 const askServerEveryMs = 60_000;
 /** A server that restarts is back sooner. */
@@ -28,7 +27,6 @@ export function watchBrowser(session: SpaceSession, runtime: SpaceRuntime, besid
   const jobs = new Jobs(runtime.platform, runtime.stopped);
   void findPublicRoot();
   watchOtherTabs(session, runtime, lineBeside(beside));
-  watchName(session, runtime, lineBeside(beside));
   watchRedirects(session, jobs, lineBeside(beside));
   watchPush(jobs, lineBeside(beside));
   watchLimits(session, jobs, lineBeside(beside));
@@ -54,15 +52,6 @@ function watchOtherTabs({ group }: SpaceSession, runtime: SpaceRuntime, show: Sh
         group.tabInTheWay && { ...words[group.tabInTheWay], urgency: 'urgent', answered: () => undefined },
       ),
   });
-}
-
-/** A phone hides People and the sidebar, where a wider screen asks. */
-function watchName(session: SpaceSession, runtime: SpaceRuntime, show: Show): void {
-  const phone = matchMedia('(max-width: 699px)');
-  const notice: Notice = { ...words.name, urgency: 'tip', answered: isYes => isYes && void askName(session) };
-  const update = (): void => show(phone.matches && needsName(session) ? notice : undefined);
-  runtime.stopped.addEventListener('abort', session.subscribe(update));
-  update();
 }
 
 function watchRedirects(session: SpaceSession, jobs: Jobs, show: Show): void {

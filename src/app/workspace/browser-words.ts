@@ -38,12 +38,6 @@ export const words = {
     ),
     yes: t('browser.full.yes', 'Dismiss'),
   },
-  name: {
-    title: t('browser.name.title', 'The others don’t know who you are yet.'),
-    about: t('browser.name.about', 'Your name appears beside what you write.'),
-    no: t('browser.name.no', 'Not now'),
-    yes: t('browser.name.yes', 'Enter your name…'),
-  },
   safari: {
     title: t('browser.safari.title', 'Safari deletes this copy after seven days without a visit.'),
     about: t('browser.safari.about', 'Add a device, or the app on your home screen, to keep it.'),

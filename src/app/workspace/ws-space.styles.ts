@@ -17,8 +17,8 @@ export const styles = css`
   .notices {
     grid-column: 1 / -1;
   }
-  /* At the top it would move the list of documents under the pointer. */
-  ws-guest-bar {
+  /* At the top they would move the document and the list of documents under the pointer. */
+  .bars {
     grid-area: 5 / 1 / auto / -1;
   }
   ws-rail {
@@ -162,6 +162,9 @@ export const styles = css`
       --status-bar-display: none;
       padding-bottom: 0;
     }
+    :host([typing]) :is(ws-keep-open, ws-name-prompt:not(:focus-within)) {
+      display: none;
+    }
   }
   /* Above the editor's toolbar. */
   @media (pointer: coarse) {
@@ -180,7 +183,7 @@ export const styles = css`
     }
     ws-topbar,
     .notices,
-    ws-guest-bar,
+    .bars,
     ws-rail,
     ws-panel,
     ws-network,

@@ -94,7 +94,7 @@ describe('keyboard', () => {
       const share = page.getByRole('button', { name: 'Share' });
       (share.element() as HTMLElement).focus();
       await userEvent.keyboard('{Enter}');
-      await expectFocus(page.getByRole('textbox', { name: 'Invitation link' }));
+      await expectFocus(page.getByRole('button', { name: 'Copy link' }));
       await userEvent.keyboard('{Escape}');
       await expectFocus(share);
     },

@@ -346,10 +346,18 @@ export class WsSpace extends LitElement {
           .textContent=${this.#remarks.said ?? view.announcement}
         ></p>
       </main>
-      <ws-guest-bar
-        .session=${session}
-        .document=${isElsewhere ? undefined : documents?.current}
-      ></ws-guest-bar>
+      <div class="bars">
+        <ws-keep-open></ws-keep-open>
+        <ws-name-prompt
+          .session=${session}
+          ?hidden=${isElsewhere || this.#panels.cover}
+          @name-prompt-left=${() => this.focus()}
+        ></ws-name-prompt>
+        <ws-guest-bar
+          .session=${session}
+          .document=${isElsewhere ? undefined : documents?.current}
+        ></ws-guest-bar>
+      </div>
       <ws-panel
         .view=${view}
         .session=${session}

@@ -24,7 +24,6 @@ export const words = {
   addColumn: t('board.addColumn', 'Add a column'),
   keys: t('board.keys', 'Press Enter to open it, Space to pick it up, then arrow keys to move it.'),
   card: t('board.card', 'card'),
-  workAs: t('board.workAs', 'Your name on cards'),
   draft: (text: string): string => t('board.draft', 'Your unsent card: {text}', { text }),
   movedBy: (name: string): string => t('board.movedBy', '{name} moved this', { name: nameOf(name) }),
 

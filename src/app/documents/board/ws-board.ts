@@ -58,8 +58,6 @@ export class WsBoard extends DocumentScreen {
   static override styles = [base, hues, documentStyles, styles];
 
   protected readonly items = items;
-  /** This person has added a card. */
-  @state() private hasAdded = false;
   /** Where a dragged card would go. */
   @state() private drop: { readonly column: string; readonly index: number } | undefined;
   @query('ws-card') private cardDialog!: WsCard;
@@ -345,7 +343,6 @@ export class WsBoard extends DocumentScreen {
               title => {
                 this.editing.add(document => addCard(document, column.id, title));
                 this.#filter.set();
-                this.hasAdded = true;
               },
             )
       }
@@ -372,7 +369,6 @@ export class WsBoard extends DocumentScreen {
         </div>
       </div>
       <div class="sheet below">
-        ${this.namePrompt(this.hasAdded, words.workAs)}
         ${archivedOf(this.#all, card => void this.#openCard(card))} ${this.deletedItems()}
       </div>
       <p id="keys" hidden>${words.keys}</p>

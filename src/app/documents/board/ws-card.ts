@@ -15,8 +15,6 @@ import { keyOf } from '../../../base/values.ts';
 import { chooseFiles, fileElement, type Attaching } from '../../attachments/entrance.ts';
 import { Directory, type StoredPerson } from '../../../workspace/model/people.ts';
 import { selfOf } from '../../people/directory.ts';
-import { isDrawnName } from '../../people/first-profile.ts';
-import { nameField } from '../../people/name-field.ts';
 import type { Editing } from '../editing.ts';
 import { nodeOf } from '../../../workspace/model/edits.ts';
 import { Note } from '../../../workspace/model/notes.ts';
@@ -53,7 +51,6 @@ export class WsCard extends LitElement {
   @property({ attribute: false }) isReader = false;
   @state() private key: string | undefined;
   /** A guest without a name has taken this card. */
-  @state() private asksName = false;
   @query('dialog') private dialog!: HTMLDialogElement;
   @query('.title') private titleField!: HTMLElement | null;
 
@@ -78,7 +75,6 @@ export class WsCard extends LitElement {
     // The event comes a moment late, and another card may be open by then.
     if (this.dialog.open) return;
     this.key = undefined;
-    this.asksName = false;
     if (key !== undefined) tell(this, 'card-closed', key);
   }
 
@@ -182,11 +178,6 @@ export class WsCard extends LitElement {
         <legend>${words.people}</legend>
         <div class="faces">${this.#everyone(card).map(person => this.#face(card, person))}</div>
       </fieldset>
-      ${
-        this.asksName
-          ? html`<label class="row"><span>${all.workAs}</span>${nameField(editing.session, '')}</label>`
-          : nothing
-      }
       <ws-adding .session=${editing.session}></ws-adding>
       <label class="row" ?hidden=${isReader && card.due === undefined}>
         <span>${words.due}</span>
@@ -275,7 +266,6 @@ export class WsCard extends LitElement {
           // A namesake's label is in this page's language, so the chosen name is stored.
           const stored = directory.everyone().find(one => isSamePerson(one, person, directory));
           editing.apply(assign(id, { ...person, name: stored?.name ?? person.name }, checked, directory));
-          this.asksName ||= isMe && checked && isDrawnName(name);
         }}
       />
       <ws-avatar name=${name} colour=${colour}></ws-avatar>${isMe ? words.me : nameOf(name)}

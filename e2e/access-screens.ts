@@ -1,7 +1,7 @@
 /** Links and removal, through the screens. */
 import { expect, type Browser, type Locator, type Page } from '@playwright/test';
 import { lockStateOf } from './locked.ts';
-import { Writer } from './writer.ts';
+import { copyInvitation, Writer } from './writer.ts';
 
 export const button = ({ page }: Writer, name: string): Locator =>
   page.getByRole('button', { name, exact: true });
@@ -22,7 +22,7 @@ export async function pressAndFollow(writer: Writer, name: string): Promise<void
 }
 /** Takes the link that Share shows, and closes it. */
 export async function takeLink({ page }: Writer): Promise<string> {
-  const link = await page.getByRole('textbox', { name: 'Invitation link' }).inputValue();
+  const link = await copyInvitation(page);
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   return link;
 }

@@ -61,7 +61,7 @@ export class Booker {
     await field.press('Enter');
   }
   async allowOfflineSignUp(): Promise<void> {
-    await this.page.locator('ws-bookings .top ws-menu').getByRole('button').click();
+    await this.page.locator('ws-bookings .tools ws-menu').getByRole('button').click();
     await this.page.getByRole('menuitem', { name: 'Offline sign-up…' }).click();
     const box = this.page.getByRole('checkbox', { name: 'Allow offline sign-up' });
     await expect(box).not.toBeChecked();

@@ -249,8 +249,9 @@ test('a guest on a phone comes to the sheet, not to an empty page, and books und
   const [ana] = (await bookers(browser, server.url, ['Ana'], { voters: 1, slots: ['Monday'] })) as [Booker];
   const phone = await (await browser.newContext({ viewport: { width: 390, height: 780 } })).newPage();
   await phone.goto(await linkOf(ana));
-  await phone.getByRole('textbox', { name: 'Your own name' }).fill('Bo');
   await phone.getByRole('button', { name: 'Book Monday' }).click();
+  await phone.getByRole('textbox', { name: 'What should others call you?' }).fill('Bo');
+  await phone.keyboard.press('Enter');
   await expect(ana.bookable('Monday').locator('.owner')).toHaveText(/Bo$/);
 });
 

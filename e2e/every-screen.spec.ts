@@ -6,7 +6,7 @@ import { boxOf, choose, sound } from './attached.ts';
 import { axeSource, faultsOf } from './axe.ts';
 import { Keys } from './keys.ts';
 import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { openShareOptions, Writer } from './writer.ts';
 
 const ways = [
   { colorScheme: 'light', width: 1280 },
@@ -74,7 +74,8 @@ for (const { colorScheme, width } of ways) {
       await look('network view');
       await page.getByRole('button', { name: 'Close the network view' }).click();
       await page.getByRole('button', { name: 'Share' }).click();
-      await expect(page.getByRole('dialog', { name: 'Share this space' })).toContainText(
+      await openShareOptions(page);
+      await expect(page.getByRole('dialog', { name: 'Share', exact: true })).toContainText(
         'only works on this computer',
       );
       await look('share');

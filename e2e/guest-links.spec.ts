@@ -373,7 +373,7 @@ test('a page is published on request, refused by name if too large, and withdraw
   await expect(page.locator('ws-guest-bar')).toContainText('Guests see an earlier version');
   await button(page, 'Share').click();
   await look(page, 'share');
-  await page.getByRole('dialog').getByRole('button', { name: 'Guest link…' }).click();
+  await page.getByRole('radio', { name: 'This page' }).check();
   await button(page, 'Publish changes').click();
   await comesToSay(pia, 'End and rain');
   await page.keyboard.press('Escape');
@@ -409,7 +409,7 @@ test('a father answers for two, a member is led to the app, and the chosen date 
   await makePoll(ana);
   await page.getByRole('textbox', { name: 'Description' }).fill('Meet here (https://club.test/map).');
   await button(page, 'Share').click();
-  await expect(page.getByRole('dialog').getByRole('button').nth(1)).toHaveText('Guest link…');
+  await expect(page.getByRole('radio', { name: 'This poll' })).toBeChecked();
   await look(page, 'share-poll');
   await page.keyboard.press('Escape');
   const link = await makeLink(page, 'Party');
@@ -449,7 +449,10 @@ test('a father answers for two, a member is led to the app, and the chosen date 
     );
   }
   await ana.writer.beside('People');
-  await expect(page.locator('th.person').nth(9)).toBeInViewport({ ratio: 1 });
+  await page.locator('.result').first().click();
+  await expect
+    .poll(async () => (await page.locator('.dates dd').allInnerTexts()).join().split(',').length)
+    .toBe(10);
   await expect(page.locator('ws-guest-bar')).toContainText('More than one person is called “Tom”');
   await look(page, 'ten-guests');
   await button(page, 'Guest link…').click();

@@ -5,7 +5,7 @@ import { takeLink } from './access-screens.ts';
 import { axeSource, faultsOf } from './axe.ts';
 import { Booker } from './booking.ts';
 import { expect } from './test.ts';
-import { Writer } from './writer.ts';
+import { openShareOptions, Writer } from './writer.ts';
 import { releasedPath } from './released/unpack.ts';
 
 const berlin = { timezoneId: 'Europe/Berlin', reducedMotion: 'reduce' } as const;
@@ -67,8 +67,11 @@ export async function choose(page: Page, menu: string | RegExp, item: string): P
 }
 export async function makeLink(page: Page, title: string, showsNames = false): Promise<string> {
   await choose(page, `${title}: more`, 'Guest link…');
-  if (showsNames) await page.getByLabel('Show everyone’s names').check();
-  await button(page, 'Make a guest link').click();
+  if (showsNames) {
+    await openShareOptions(page);
+    await page.getByLabel('Show everyone’s names').check();
+  }
+  await button(page, 'Copy guest link').click();
   await expect(page.getByRole('dialog')).toContainText('Guests see the latest version');
   const link = await page.getByRole('textbox', { name: 'Guest link' }).inputValue();
   await page.keyboard.press('Escape');
@@ -76,6 +79,7 @@ export async function makeLink(page: Page, title: string, showsNames = false): P
 }
 export async function invitationOf({ page, writer }: Booker): Promise<string> {
   await button(page, 'Share').click();
+  await page.getByRole('radio', { name: 'The whole space' }).check();
   return takeLink(writer);
 }
 

@@ -169,7 +169,7 @@ test('as plain files under a path, with the server and its mailboxes elsewhere @
   );
   expect(link.split('#')[0]).toBe(`${url}/a/b/?via=${address}/signal`);
   await ana.page.getByRole('button', { name: 'Share' }).click();
-  // It is on already if the server's offer arrived while Share was open for the link.
+  // It is on already if the server's offer arrived before the link was copied.
   await ana.page.getByRole('switch', { name: 'Keep an encrypted copy on the server' }).check();
   await expect(ana.page.getByText('You can close this device')).toBeVisible();
   for (const { page } of [ana, bo]) await page.close();

@@ -26,9 +26,9 @@ test('by keyboard: a first page, its evidence, an invitation that is copied and 
 
   await keys.to(ana.editor);
   await keys.command('share');
-  const share = page.getByRole('dialog', { name: 'Share this space' });
-  await expect(share.getByRole('textbox', { name: 'Invitation link' })).toBeFocused();
-  await keys.use(share.getByRole('button', { name: 'Copy' }));
+  const share = page.getByRole('dialog', { name: 'Share', exact: true });
+  await expect(share.getByRole('button', { name: 'Copy link' })).toBeFocused();
+  await keys.press('Enter');
   await expect(share.getByText('Link copied')).toBeAttached();
   await keys.press('Escape');
   await expect(share).toBeHidden();

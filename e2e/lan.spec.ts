@@ -56,7 +56,7 @@ async function phoneJoinsAndBooks(ana: Writer, browser: Browser, origin: string)
   await organiser.offer('Grill');
   await press(page, 'Shifts: more');
   await page.getByRole('menuitem', { name: 'Guest link…' }).click();
-  await press(page, 'Make a guest link');
+  await press(page, 'Copy guest link');
   await expect(page.getByRole('dialog')).toContainText('Guests see the latest version');
   const pia = await browser.newPage(phone);
   await pia.goto(await page.getByRole('textbox', { name: 'Guest link' }).inputValue());

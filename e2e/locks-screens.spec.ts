@@ -16,7 +16,7 @@ import {
 import { releasedPath } from './released/unpack.ts';
 import { freePort } from './server.ts';
 import { expect, test } from './test.ts';
-import type { Writer } from './writer.ts';
+import { openShareOptions, type Writer } from './writer.ts';
 
 test('a reading link shows the page as it is written, and nothing to write with @rest', async ({
   browser,
@@ -58,6 +58,7 @@ test('a new link ends the old one, whose guest is told whom to ask; members go o
   await bo.switchNetwork(false);
 
   await button(ana, 'Share').click();
+  await openShareOptions(ana.page);
   await ana.page.getByText('Manage links').click();
   await button(ana, 'Make a new link…').click();
   await ana.page.getByRole('radiogroup', { name: 'Bo' }).getByRole('radio', { name: 'Stays' }).check();

@@ -35,8 +35,8 @@ const rail = ({ page }: Writer) => page.getByRole('navigation', { name: 'Documen
 async function shareWithMailbox(writer: Writer): Promise<string> {
   const { page } = writer;
   await page.getByRole('button', { name: 'Share' }).click();
-  await expect(delivery(writer).getByRole('switch')).toBeChecked();
-  await button(writer, 'Copy').click();
+  await expect(delivery(writer)).toContainText('Copying turns this on');
+  await button(writer, 'Copy link').click();
   await expect(delivery(writer)).toContainText('You can close this device');
   const link = await page.getByRole('textbox', { name: 'Invitation link' }).inputValue();
   await page.keyboard.press('Escape');

@@ -25,20 +25,21 @@ test('a phone is asked for a name, reads no jargon, and reaches its other space 
   await page.goto(url);
   await editor.fill('Committee');
   await press(page, 'Share');
-  await isPlain('People can then open the link');
+  await isPlain('Copying turns this on');
+  await press(page, 'Copy link');
   await page.keyboard.press('Escape');
   await expect(page.locator('ws-pill')).toContainText('and on the server');
   const secondTab = await page.context().newPage();
   await secondTab.goto(page.url());
   await secondTab.getByRole('textbox', { name: 'Page' }).click();
   await expect(page.locator('.cm-peer-caret')).toBeAttached();
-  await expect(page.getByText('The others don’t know who you are')).toHaveCount(0);
   await secondTab.close();
 
   await page.goto(club);
-  await isPlain('The others don’t know who you are');
-  await press(page, 'Enter your name…');
-  await page.getByRole('dialog').getByRole('textbox').fill('Bo');
+  await expect(editor).not.toHaveText(/^$|Committee/);
+  await editor.press('!');
+  await isPlain('What should others call you?');
+  await page.getByRole('textbox', { name: 'What should others call you?' }).fill('Bo');
   await press(page, 'Save');
   await ana.beside('People');
   await expect(button(ana, 'Bo: more')).toBeAttached();

@@ -46,18 +46,11 @@ test('four teachers, a family, a caller, a cancellation, a moved time, and a pag
         .then(() => look(ana, 'evening-dates')),
     () => button(ana, 'Add 72 dates').tap(),
     () => button(ana, 'Share').tap(),
-    async () => {
-      await expect(dialog(ana).locator('.primary:visible')).toHaveText('Guest link…');
-      await expect(ana.getByRole('textbox', { name: 'Invitation link' })).toBeInViewport();
-      await look(ana, 'evening-share');
-      await button(ana, 'Guest link…').tap();
-    },
-    () => button(ana, 'Make a guest link').tap(),
-    () => button(ana, 'Copy link').tap(),
+    () => look(ana, 'evening-share').then(() => button(ana, 'Copy guest link').tap()),
   ];
   expect(presses.length).toBeLessThanOrEqual(15);
   for (const press of presses) await press();
-  await expect(dialog(ana)).toContainText(/Copied\..*Set up a recovery code/s);
+  await expect(dialog(ana)).toContainText(/Set up a recovery code.*Link copied/s);
   const link = await ana.evaluate(() => navigator.clipboard.readText());
   await look(ana, 'evening-link');
   await ana.keyboard.press('Escape');

@@ -1,6 +1,6 @@
 /**
  * The screens in a longer, accented pseudo-language have no untranslated or clipped text, and those in
- * each real language no clipped text. With PEERLOOM_SHOTS=DIR each screen is saved there.
+ * each real language no clipped text. No dialog has its main button out of sight. With PEERLOOM_SHOTS=DIR each screen is saved there.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { translatedLanguages } from '../scripts/messages/catalogues.ts';
@@ -16,11 +16,13 @@ const journeys = { ...documents, ...people, ...device };
 const components: Record<keyof typeof journeys, string> = {
   writing:
     'comments export files files-item history mentions page palette panel past pill rail reading search shortcuts space tools topbar welcome',
-  planning: 'board card dates guest-bar guest-link menu month news poll question',
+  planning: 'board card dates guest-bar menu month news poll question',
+  datePoll: 'name-prompt',
+  iPhone: 'keep-open notice',
   booking: 'bookings coming-up notify-switch',
   importing: 'adding file intake note paste-preview',
   together:
-    'access changes delivery evidence links loom merged mesh network notice paste people person share switch weave',
+    'access changes delivery evidence links loom merged mesh network paste people person share switch weave',
   access: 'locks new-lock old-link reader unshared',
   takeover: 'author lock-progress',
   deletedMeanwhile: 'review-list',
@@ -44,7 +46,8 @@ test('every component of the app is on a journey', () => {
 
 for (const { language, width, tag } of [
   { language: 'pseudo', width: 390, tag: '@rest' },
-  { language: 'pseudo', width: 1280, tag: '@slow' },
+  { language: 'pseudo', width: 1366, tag: '@slow' },
+  { language: 'de', width: 1366, tag: '@slow' },
   ...translatedLanguages().map(language => ({ language, width: 390, tag: '@slow' })),
 ])
   for (const [name, journey] of Object.entries(journeys))

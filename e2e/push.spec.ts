@@ -64,7 +64,7 @@ test('with no tab open, a guest’s request and a mention notify the organiser, 
     await bo.offer('Grill');
     await press(bo.page, 'Shifts: more');
     await bo.page.getByRole('menuitem', { name: 'Guest link…' }).click();
-    await press(bo.page, 'Make a guest link');
+    await press(bo.page, 'Copy guest link');
     const link = await bo.page.getByRole('textbox', { name: 'Guest link' }).inputValue();
     await bo.page.keyboard.press('Escape');
     await ana.click('ws-rail >>> a ::-p-text(Shifts)');

@@ -7,7 +7,7 @@ import { Ringer } from '../signaling-server/push/ringer.ts';
 import { Booker } from './booking.ts';
 import { press } from './recovery-screens.ts';
 import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { openShareOptions, Writer } from './writer.ts';
 
 const harness = new Harness({ distDir: 'dist' });
 test.afterEach(() => harness.stop());
@@ -66,9 +66,10 @@ test('[PUSH5] [PUSH6] a refused subscription unticks the switch and says why, an
     await ana.offer('Grill');
     await press(page, 'Shifts: more');
     await page.getByRole('menuitem', { name: 'Guest link…' }).click();
-    await press(page, 'Make a guest link');
+    await press(page, 'Copy guest link');
+    await openShareOptions(page);
     const box = page.getByLabel('tab closed');
-    const status = page.locator('ws-guest-link ws-notify-switch').getByRole('status');
+    const status = page.locator('ws-share ws-notify-switch').getByRole('status');
     for (const [endpoint, reason] of [
       [undefined, 'is switched off'],
       [`${service.origin}/unlisted`, 'doesn’t work with'],

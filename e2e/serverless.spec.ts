@@ -2,7 +2,7 @@
 import type { Browser, BrowserContext } from '@playwright/test';
 import { signalingPath } from '../src/net/signaling.ts';
 import { expect, test } from './test.ts';
-import { allEqual, Writer } from './writer.ts';
+import { openShareOptions, allEqual, Writer } from './writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -77,6 +77,7 @@ test('with the server killed somebody joins by an offer and an answer that are p
   const open = async (writer: Writer) => {
     await writer.page.getByRole('button', { name: 'Share' }).click();
     const dialog = writer.page.getByRole('dialog');
+    await openShareOptions(writer.page);
     await dialog.getByText('Trouble connecting?').click();
     return dialog;
   };

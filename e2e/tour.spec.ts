@@ -33,10 +33,11 @@ test('each step of the README’s tour gives what it says @slow', async ({ brows
   });
 
   await step('and on the server', async () => {
+    await ana.page.getByRole('textbox', { name: 'What should others call you?' }).fill('Ana');
+    await button(ana, 'Save').click();
     await button(ana, 'Share').click();
-    await box(ana, 'What should others call you?').fill('Ana');
-    await expect(ana.page.getByRole('switch')).toBeChecked();
-    await button(ana, 'Copy').click();
+    await expect(ana.page.getByText('Copying turns this on')).toBeVisible();
+    await button(ana, 'Copy link').click();
     bo = await Writer.open(await browser.newContext(), await takeLink(ana), 'Bo');
     await bothHave('boat house');
     await bo.append(' at six.');

@@ -94,11 +94,11 @@ test('a club plans a date, books, waits, assigns cards, and finds what is new af
 
   // The invitation opens the poll, also on a phone.
   await button(ana, 'Share').click();
-  await expect(ana.getByText('Anyone with this link can read and edit everything')).toBeVisible();
+  await expect(ana.getByText('Anyone with the link can read and edit everything')).toBeVisible();
   const link = await box(ana, 'Invitation link').inputValue();
   await look(ana, 'share');
   await ana.keyboard.press('Escape');
-  const boBooks = await open(link.slice(0, -33), 'Bo', { timezoneId: 'America/New_York' });
+  const boBooks = await open(link, 'Bo', { timezoneId: 'America/New_York' });
   const bo = boBooks.page;
   const cleoContext = await browser.newContext({
     ...phone,
@@ -107,15 +107,18 @@ test('a club plans a date, books, waits, assigns cards, and finds what is new af
   });
   let cleo = await cleoContext.newPage();
   await cleo.goto(link);
-  await button(cleo, /^No: Sun 4 Apr/).click();
-  await enter(cleo, 'Your own name', 'Cleo');
-  await button(cleo, 'If need be: Sun 11 Apr 2038, 02:00–04:00').click();
+  for (const now of ['Answer', 'Yes', 'If need be'])
+    await button(cleo, new RegExp(`^${now}: Sun 4 Apr`)).click();
+  await cleo.getByRole('textbox', { name: 'What should others call you?' }).fill('Cleo');
+  await cleo.keyboard.press('Enter');
+  for (const now of ['Answer', 'Yes']) await button(cleo, `${now}: Sun 11 Apr 2038, 02:00–04:00`).click();
   await expect(ana.getByText('Not answered yet: Bo')).toBeVisible();
   await go(bo, 'Season opening');
   await button(bo, 'Yes: Sat 10 Apr 2038, 12:00–14:00').click();
-  await expect(cleo.getByText('Best: 2 yes, 1 if need be')).toBeVisible();
+  await expect(button(cleo, /Best 2 yes · 1 if need be/)).toBeVisible();
   await look(cleo, 'poll-phone');
-  await expect(ana.getByRole('columnheader')).toHaveText(['Date', 'You', 'Bo', 'Cleo']);
+  await button(ana, /Best/).click();
+  await expect(ana.getByRole('definition')).toHaveText([/^(You, Bo|Bo, You)$/, 'Cleo']);
   await look(ana, 'poll');
   await choose(ana, 'Poll options', 'Close poll');
   await expect(bo.getByText('Ana closed this poll.')).toBeVisible();
@@ -415,7 +418,7 @@ test('a tab of 5d9ce444 reads dated slots, shares pooled ones, and books nothing
     await button(bo.page, /^If need be: Sat/).click();
     await old.go('When');
     await button(old.page, /^Sun 3 Jan 2038, 0 votes/).click();
-    await expect(bo.page.getByText('Best: 1 yes')).toBeVisible();
+    await expect(button(bo.page, /Best 1 yes/)).toBeVisible();
     expect(errorsOf([old, bo])).toEqual([]);
   } finally {
     await released.close();

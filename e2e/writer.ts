@@ -204,8 +204,11 @@ export class Writer {
       const session = globalThis.peerloom?.session;
       return session && 'lockState' in session && session.lockState()?.hasEditLink === false;
     });
+    const wholeSpace = this.page.getByRole('radio', { name: 'The whole space' });
+    await expect(this.page.getByRole('dialog')).toBeVisible();
+    if (await wholeSpace.isVisible()) await wholeSpace.check();
     if (isUnchosen === true) await this.page.getByRole('radio', { name: 'Can edit' }).check();
-    const link = await this.page.getByRole('textbox', { name: 'Invitation link' }).inputValue();
+    const link = await copyInvitation(this.page);
     await this.page.keyboard.press('Escape');
     await expect(this.page.getByRole('dialog')).toBeHidden();
     await this.editor.focus();
@@ -304,6 +307,16 @@ export class Writer {
     expect(isComplete).toBe(true);
   }
 }
+
+/** Copies the link in Share by the keyboard, which works in every version. The server's copy starts with that. */
+export async function copyInvitation(page: Page): Promise<string> {
+  const field = page.getByRole('textbox', { name: 'Invitation link' });
+  await field.press('ControlOrMeta+c');
+  return field.inputValue();
+}
+
+export const openShareOptions = (page: Page): Promise<void> =>
+  page.getByRole('dialog').getByText('Options', { exact: true }).click();
 
 async function set(lever: Locator, on: boolean): Promise<void> {
   if ((await lever.getAttribute('aria-checked')) !== String(on)) await lever.click();

@@ -76,6 +76,23 @@ export const arriving: Journey = async tour => {
   await tour.look('insecure', tour.inside('ws-insecure'));
 };
 
+export const iPhone: Journey = async ({ another, run }) => {
+  const tour = await another(`${run.url}/icon.svg`, {
+    userAgent: 'Mozilla/5.0 (iPhone) Safari/604.1',
+    hasTouch: true,
+  });
+  await tour.page.addInitScript(
+    `Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' })`,
+  );
+  await tour.page.goto(run.url);
+  await tour.look('safari', tour.inside('ws-notice'));
+  await tour.write('Verein');
+  await tour.page.route('**/courier.worker-*', route => route.abort());
+  await tour.page.reload();
+  await tour.write(' Hallo');
+  await tour.look('keep-open', tour.inside('ws-keep-open'));
+};
+
 export const failing: Journey = async tour => {
   const { page } = tour;
   const { url } = tour.run;

@@ -48,9 +48,8 @@ export const writing: Journey = async tour => {
 
 async function guestLink(tour: Tour): Promise<string> {
   await tour.press('Share');
-  await tour.press('Guest link…');
-  await tour.look('guest-link', tour.find('button', 'Make a guest link'));
-  await tour.press('Make a guest link');
+  await tour.look('guest-link', tour.find('button', 'Copy guest link'));
+  await tour.press('Copy guest link');
   const link = await tour.find('textbox', 'Guest link').inputValue();
   await tour.lookAndLeave('guest-link-made');
   return link;
@@ -81,6 +80,19 @@ export const planning: Journey = async tour => {
       .getByRole('button', { name: new RegExp(`^${tour.own('Ausflug')}\\s?:`) })
       .click();
   });
+};
+
+export const datePoll: Journey = async tour => {
+  const { page } = tour;
+  await tour.add('Poll', 'Name of the poll', 'Jahreshauptversammlung');
+  await tour.press('Dates…');
+  for (const day of ['9', '16', '23']) await tour.dialog.getByText(day, { exact: true }).click();
+  await tour.look('three-dates');
+  await tour.dialog.locator('.primary').click();
+  await page.locator('.reply').filter({ visible: true }).first().click();
+  await page.locator('.result').first().click();
+  await tour.look('date-poll', tour.inside('ws-name-prompt'));
+  await tour.menu('date-menu', () => page.locator('.dates ws-menu').first().getByRole('button').click());
 };
 
 export const booking: Journey = async tour => {

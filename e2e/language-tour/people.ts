@@ -12,12 +12,13 @@ export const together: Journey = async tour => {
   await page.keyboard.insertText(tour.own('Kosten 120'));
   await tour.press('Share');
   const link = await tour.find('textbox', 'Invitation link').inputValue();
+  await tour.find('textbox', 'Invitation link').press('ControlOrMeta+c');
+  await tour.unfold(tour.dialog);
   await tour.look('share');
   await tour.press('Can read', 'radio');
   await tour.lookAndLeave('share-reading');
   const bo = await tour.member(link, 'Bo');
   await bo.connectedTo(1);
-  if (tour.run.width < 700) await tour.look('unnamed', tour.inside('ws-notice'));
   await bo.shows(tour.own('Kosten 120'));
   await pill.click();
   await tour.look('status', tour.dialog);
@@ -94,6 +95,7 @@ export const takeover: Journey = async ana => {
   await bo.page.locator('.cm-line').hover({ position: { x: 12, y: 12 } });
   await bo.look('author', bo.inside('ws-author'));
   await bo.press('Share');
+  await bo.text('Options').click();
   await bo.text('Manage links').click();
   await bo.press('Make a new link…');
   await bo.press('Take over this space…');

@@ -13,7 +13,9 @@ export const pseudo = (text: string): string =>
   text.replace(/[aeiou]/gi, vowel => `${vowel}\u0301${vowel.toLowerCase()}\u0302`).normalize();
 
 const english = Object.entries(readCatalogue('en'));
-const catalogues = new Map(translatedLanguages().map(language => [language, readCatalogue(language)]));
+const catalogues = new Map(
+  ['en', ...translatedLanguages()].map(language => [language, readCatalogue(language)]),
+);
 
 /** Matches the translation of any message that has this English, with `*` for a parameter. */
 export function inLanguage(language: string, text: string): RegExp {

@@ -8,6 +8,7 @@ import {
   type Request,
 } from '@playwright/test';
 import { Writer } from '../writer.ts';
+import { layoutFaults } from './layout-faults.ts';
 import { inLanguage, pseudo, servePseudoLanguage } from './pseudo-language.ts';
 import { readScreen } from './read-screen.ts';
 
@@ -50,7 +51,7 @@ export class Tour {
       locale: language === 'pseudo' ? 'de' : language,
       timezoneId: 'Europe/Berlin',
       reducedMotion: 'reduce',
-      viewport: { width, height: 800 },
+      viewport: { width, height: width < 700 ? 844 : 660 },
       hasTouch: width < 700,
       ...options,
     });
@@ -102,6 +103,8 @@ export class Tour {
   }
   async shareLink(): Promise<string> {
     await this.press('Share');
+    await this.press('Can edit', 'radio');
+    await this.find('textbox', 'Invitation link').press('ControlOrMeta+c');
     const link = await this.find('textbox', 'Invitation link').inputValue();
     await this.lookAndLeave('share');
     return link;
@@ -127,12 +130,18 @@ export class Tour {
     const found = [
       ...(language === 'pseudo' ? read.untranslated.map(text => `untranslated: ${text.trim()}`) : []),
       ...read.clipped.map(text => `clipped: ${text}`),
+      ...(await layoutFaults(this.page)),
     ];
     for (const fault of found) if (!faults.has(fault)) faults.set(fault, screen);
     for (const name of read.components) components.add(name);
     const folder = process.env.PEERLOOM_SHOTS;
-    if (folder !== undefined)
-      await this.page.screenshot({ path: `${folder}/${language}-${String(width)}-${screen}.png` });
+    if (folder === undefined) return;
+    for (const colorScheme of ['dark', 'light'] as const) {
+      await this.page.emulateMedia({ colorScheme });
+      await this.page.screenshot({
+        path: `${folder}/${language}-${String(width)}-${colorScheme}-${screen}.png`,
+      });
+    }
   }
   async unfold(within: Locator): Promise<void> {
     await within

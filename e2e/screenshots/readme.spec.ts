@@ -180,8 +180,7 @@ test('for the groups’ guide: Share, a table, a poll, and its guest link on a p
     ].join('\n'),
   );
   await button(page, 'Share').click();
-  await expect(page.getByRole('switch')).toBeChecked();
-  await expect(page.getByText('Manage links')).toBeVisible();
+  await expect(page.getByText('Copying turns this on')).toBeVisible();
   await picture(ana, 'share');
   await page.keyboard.press('Escape');
   const bo = await open(browser, await ana.shareLink(), 'Bo', look);
@@ -211,7 +210,7 @@ test('for the groups’ guide: Share, a table, a poll, and its guest link on a p
 
   await button(page, 'Which evening?: more').click();
   await page.getByRole('menuitem', { name: 'Guest link…' }).click();
-  await button(page, 'Make a guest link').click();
+  await button(page, 'Copy guest link').click();
   await expect(page.getByRole('dialog')).toContainText('Guests see the latest version');
   const guest = await browser.newPage({
     ...look,

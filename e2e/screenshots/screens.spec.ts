@@ -35,7 +35,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     await picture(yoko, 'why');
     await yoko.page.keyboard.press('Escape');
     await yoko.page.getByRole('button', { name: 'Share' }).click();
-    await expect(yoko.page.getByRole('dialog', { name: 'Share this space' })).toBeVisible();
+    await expect(yoko.page.getByRole('dialog', { name: 'Share', exact: true })).toBeVisible();
     await picture(yoko, 'share');
     await yoko.page.keyboard.press('Escape');
     await yoko.switchNetwork(false);

@@ -26,11 +26,18 @@ import { endWithNpm } from './with-npm.mjs';
 const SERVER = join('signaling-server', 'main.ts');
 /** What the build reads. */
 const INPUTS = [
-  ...['src', 'index.html', 'lab.html', 'guest.html', 'public', 'docs/guides/groups.md'],
-  ...['vite.config.ts', 'lab.config.ts', 'scripts/build', 'tsconfig.json', 'package-lock.json'],
+  ...['src', 'index.html', 'lab.html', 'guest.html', 'public', 'locales', 'docs/guides/groups.md'],
+  ...[
+    'vite.config.ts',
+    'lab.config.ts',
+    'scripts/build',
+    'scripts/messages',
+    'tsconfig.json',
+    'package-lock.json',
+  ],
 ];
 /** Never built: changing a test must not rebuild the app. */
-const NOT_BUILT = /\.(?:test|model|testing)\.ts$|(?:README|SPEC)\.md$/;
+const NOT_BUILT = /\.(?:test|model|testing)\.ts$|(?:README|SPEC|GLOSSARY)\.md$|^phrases$/;
 
 async function start() {
   endWithNpm('start.mjs');

@@ -10,6 +10,11 @@ test.each(['en', ...translatedLanguages()])('locales/%s.json is complete; see np
   expect(checkCatalogue(language, readCatalogue(language), english)).toEqual([]);
 });
 
+test('French has no "de" or "que" before a name, which would need an apostrophe before a vowel', () => {
+  const beforeName = /(?:\bde|que) (?:<\w+>)?\{(?:names?|who|owner|former|file|column)[,}]/i;
+  expect(Object.entries(readCatalogue('fr')).filter(([, message]) => beforeName.test(message))).toEqual([]);
+});
+
 const source = '<b>{name}</b> has {count, plural, one {# card} other {# cards}}';
 test.each([
   ['de', '', 'is missing'],

@@ -24,7 +24,7 @@ import { fitItems } from './documents/list-limits.ts';
 import { columnsMax, plainItem, rowsMax } from './documents/list.ts';
 import { pageLengthMax } from './documents/markdown-files.ts';
 import { headerRowMax } from './documents/table-layout.ts';
-import { workbookOf } from './files/spreadsheets.ts';
+import { workbookOf } from './documents/spreadsheets.ts';
 import { withAttachments } from './files/with-attachments.ts';
 import { brought } from './intake/exports-of-others.testing.ts';
 import { labels } from './intake/label-words.ts';

@@ -18,7 +18,8 @@ interface People {
 /** An email address mentions nobody. */
 const signs = /(?<![\p{L}\p{N}])@/gu;
 const tagged = /^ \(([0-9a-f]{4})\)/;
-const everyone = 'everyone';
+/** Each language's word. All of them count in every language, since the writer's is not known. */
+const everyone = ['everyone', 'alle', 'tous', 'todos'];
 
 const firstWord = (name: string): string => name.trim().split(/\s/)[0] ?? '';
 
@@ -51,7 +52,9 @@ export function mentionsOf(name: string, text: string, people?: People, deviceId
     if (whole > 0)
       return own.some(hasTag) || !others.some(other => people?.devicesOf(other.deviceId).some(hasTag));
     const fitsFirst = (one: string): boolean => fit(firstWord(one), text, at) > 0;
-    return fitsFirst(everyone) || (names.some(fitsFirst) && !others.some(other => fitsFirst(other.name)));
+    return (
+      everyone.some(fitsFirst) || (names.some(fitsFirst) && !others.some(other => fitsFirst(other.name)))
+    );
   };
   return [...text.matchAll(signs)].map(({ index }) => index).filter(index => isMeant(index + 1));
 }
@@ -61,7 +64,7 @@ export function withMentions(text: string, people: People): unknown[] {
   const parts: unknown[] = [];
   let end = 0;
   for (const { index } of text.matchAll(signs)) {
-    const names = [everyone, ...people.everyone().map(({ name }) => name)];
+    const names = [...everyone, ...people.everyone().map(({ name }) => name)];
     const firsts = names.map(name => fit(firstWord(name), text, index + 1)).filter(length => length > 0);
     const length = Math.max(
       ...names.map(name => fit(name, text, index + 1)),

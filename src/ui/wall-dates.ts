@@ -26,6 +26,23 @@ export const clockText = (time: string): string =>
 export const weekdayName = (weekday: number): string =>
   dayText(`2001-01-0${String(weekday)}`, { weekday: 'long' });
 
+/** For browsers without `Intl.Locale`'s week information: the regions of our languages whose week begins on Sunday. */
+const sundayRegions = /-(?:US|CA|MX|PR|GT|HN|NI|SV|PA|CO|PE|VE|PY|DO|JM|BZ|TT|BS|IN|PH|SG|HK|ZA|KE|ZW)$/;
+
+interface WeekInfo {
+  readonly firstDay: number;
+}
+
+/** The weekday with which the page's locale begins a week. Monday is 1 and Sunday 7. It is for views only. */
+export function firstWeekday(): number {
+  const { locale } = pageLanguage();
+  const about: Intl.Locale & { getWeekInfo?: () => WeekInfo; weekInfo?: WeekInfo } = new Intl.Locale(locale);
+  return (about.getWeekInfo?.() ?? about.weekInfo)?.firstDay ?? (sundayRegions.test(locale) ? 7 : 1);
+}
+
+/** The column of a weekday in a week of the page's locale, from 0. */
+export const columnOfWeekday = (weekday: number): number => (weekday - firstWeekday() + 7) % 7;
+
 const months = monthNames.map(name => name.slice(0, 3));
 const storedMoment = String.raw`(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) \d\d? (?:${months.join('|')}) \d{4}(?:, \d\d:\d\d(?:–\d\d:\d\d)?)?`;
 const storedSpan = new RegExp(`(${storedMoment})(?: to (${storedMoment}))?`, 'g');

@@ -3,6 +3,7 @@ import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
+import { containsWords } from '../../base/text-match.ts';
 import type { FilePolicy, Files, SpaceFile } from '../../space/files/exports.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { showModal } from '../../ui/back.ts';
@@ -84,7 +85,7 @@ class WsFiles extends LitElement {
   };
 
   #list(all: readonly SpaceFile[]): TemplateResult {
-    const found = all.filter(({ name }) => name.toLowerCase().includes(this.sought.toLowerCase()));
+    const found = all.filter(({ name }) => containsWords(name, this.sought));
     const more = Math.min(pageLength, found.length - this.shownMax);
     return html`<ul>
         ${repeat(

@@ -1,4 +1,5 @@
 /** Reads a table's cells as days and flags. What could mean two things is not read, and stays text. */
+import { scan } from './dates/grammar/scan.ts';
 
 export interface CellValue {
   readonly value: string | boolean;
@@ -40,21 +41,28 @@ function readDay(cell: string, pattern: RegExp): CellValue | undefined {
   return isDate ? { value, isWhole: rest === '' } : undefined;
 }
 
+/** A day with a named month and its year, as the app shows it in any of its languages. */
+function readNamedDay(cell: string): CellValue | undefined {
+  if (!/\p{L}.*\d/u.test(cell)) return undefined;
+  const { parts, label, unread } = scan(cell);
+  const { days: [written, ...more] = [], start, ...others } = parts;
+  const { year, month, day, weekday, swappable } = written ?? {};
+  const isAlone = label === '' && unread.length + more.length + Object.keys(others).length === 0;
+  if (!isAlone || year === undefined || month === undefined || swappable !== undefined) return undefined;
+  const date = new Date(Date.UTC(year, month - 1, day));
+  const isReal = date.getUTCDate() === day && date.getUTCMonth() === month - 1;
+  const fitsWeekday = weekday === undefined || weekday % 7 === date.getUTCDay();
+  return isReal && fitsWeekday
+    ? { value: date.toISOString().slice(0, 10), isWhole: start === undefined }
+    : undefined;
+}
+
 function dayReader(column: readonly string[]): CellReader {
   const contested = column.filter(cell => rivalPatterns.some(pattern => readDay(cell, pattern)));
   // One day above 12 settles the order for its column.
   const fitting = rivalPatterns.filter(pattern => contested.every(cell => readDay(cell, pattern)));
   const patterns = fitting.length === 1 ? [...datePatterns, ...fitting] : datePatterns;
-  return cell => patterns.map(pattern => readDay(cell, pattern)).find(Boolean);
-}
-
-/** `2038-04-03`, if the cell is a date with its year and nothing else. */
-export function wholeDayOf(cell: string, isDayFirst: boolean): string | undefined {
-  const patterns = [...datePatterns, ...(isDayFirst ? rivalPatterns.slice(0, 1) : rivalPatterns.slice(1))];
-  return patterns
-    .map(pattern => readDay(cell, pattern))
-    .find(day => day?.isWhole)
-    ?.value.toString();
+  return cell => patterns.map(pattern => readDay(cell, pattern)).find(Boolean) ?? readNamedDay(cell);
 }
 
 function readFlag(cell: string): CellValue | undefined {

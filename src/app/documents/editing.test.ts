@@ -228,7 +228,14 @@ describe('what others voted for', () => {
       await expect
         .element(page.getByText('This was “North” when Bo voted for it. Yoko renamed it.'))
         .toBeVisible();
-      expect(review()).toMatchObject([{ type: 'notice', to: bo.deviceId }]);
+      expect(review()).toMatchObject([
+        {
+          type: 'notice',
+          to: bo.deviceId,
+          text: 'renamed “North”, which you voted for. It is now “East”.',
+          code: ['renamed', 'voted for', 'North', 'East'],
+        },
+      ]);
     },
   );
 

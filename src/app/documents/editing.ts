@@ -12,7 +12,13 @@ import { cleanTitle, keyOf } from '../../base/values.ts';
 import { directoryOf, selfOf } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ValuesSession } from '../session/document-session.ts';
-import { recordRename, notices, notifyParties, type Party } from '../../workspace/model/agreed.ts';
+import {
+  recordRename,
+  notices,
+  notifyParties,
+  type Notice,
+  type Party,
+} from '../../workspace/model/agreed.ts';
 import { words } from './editing-words.ts';
 import { restoreNode, trashNode, type Edit } from '../../workspace/model/edits.ts';
 import type { Items } from './kind.ts';
@@ -247,10 +253,12 @@ export class Editing {
   }
 
   /** Leaves a notice for each other person who agreed to the node, or to anything in the document. */
-  tell(node: OpId | undefined, text: string, parties = this.#others(node)): void {
+  tell(node: OpId | undefined, notice: Notice, parties = this.#others(node)): void {
     const target = this.#target(node);
     const author = this.session.deviceId;
-    this.session.catalogue.transact(catalogue => notifyParties(catalogue, parties, { target, author, text }));
+    this.session.catalogue.transact(catalogue =>
+      notifyParties(catalogue, parties, { ...notice, target, author }),
+    );
   }
 
   #parties(node: OpId | undefined): readonly Party[] {

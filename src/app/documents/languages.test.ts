@@ -1,9 +1,10 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { datedTitle, encodeSpan } from '../../base/time-span.ts';
-import { pageLanguage } from '../../ui/language.ts';
+import { mentionsOf } from '../../ui/mentions.ts';
 import { doneColumn } from './board/card-face.ts';
 import { showSpan, fullTitle, recordedTitle } from './dates/local-dates.ts';
 import { parseDates } from './dates/parse.ts';
+import { useLocale } from './dates/phrases/locales.testing.ts';
 import { slotReader } from './slot-table/reader.ts';
 
 const catalogues = Object.entries(
@@ -15,15 +16,20 @@ const catalogues = Object.entries(
 const zone = 'Europe/Berlin';
 const typed = (line: string) => parseDates([line], 'day-first', zone, '2027-01-01').dates[0]!;
 
-function useLocale(locale: string): void {
-  const spy = vi.spyOn(pageLanguage(), 'locale', 'get').mockReturnValue(locale);
-  onTestFinished(() => spy.mockRestore());
-}
-
 test.each(catalogues)('the last columns of %s count as done', (_path, messages) => {
   for (const id of ['board.firstColumns.done', 'templates.sprint.done'])
     expect(messages[id]?.defaultMessage).toMatch(doneColumn);
 });
+
+test.each(catalogues)(
+  'the word for everyone in %s reaches everyone, and no longer word does',
+  (_path, messages) => {
+    const word = messages['people.mention.everyone']!.defaultMessage;
+    expect(
+      [`Hi @${word}!`, `@${word.toUpperCase()}`, `@${word}x`].map(text => mentionsOf('Bo', text)),
+    ).toEqual([[3], [0], []]);
+  },
+);
 
 test.each(catalogues)('the examples of a date and a time in %s can be read', (_path, messages) => {
   const exampleOf = (kind: string) => /\d.*\d/.exec(messages[`slotTable.errors.${kind}`]!.defaultMessage)![0];
@@ -62,6 +68,6 @@ test.each([
 test('a recorded title is shown with local dates, also over several days', () => {
   useLocale('de');
   expect(recordedTitle('Way to Sun, Sat 6 Mar 2027 to Sun 7 Mar 2027')).toBe(
-    'Way to Sun, Sa., 6. März 2027 to So., 7. März 2027',
+    'Way to Sun, Sa., 6. März 2027 bis So., 7. März 2027',
   );
 });

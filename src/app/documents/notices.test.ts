@@ -1,23 +1,22 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { notices } from '../../workspace/model/agreed.ts';
-import { ruleNotices } from './poll/rule-notices.ts';
-import { words } from './notice-words.ts';
 import { shownNotice } from './notices.ts';
+import { ruleNotice } from './poll/rule-notices.ts';
 
 test.each([
-  ['renamed', notices.renamed('The “big” hall', 'Hall', 'booked')],
-  ['changed', notices.changed('Hall', '', 'voted for')],
-  ['moved', notices.moved('Monday', 'Friday', 'voted for')],
-  ['deleted', notices.deleted('Hall', 'booked')],
-  ['restored', notices.restored('Hall', 'voted for')],
-] as const)('a stored notice "%s" is worded anew, the same in English', (action, stored) => {
-  const message = vi.spyOn(words, action);
-  expect(shownNotice(stored)).toBe(stored);
-  expect(message).toHaveBeenCalledOnce();
-  message.mockRestore();
+  notices.renamed('The “big” hall”, which you booked. It is now “', 'Hall', 'booked'),
+  notices.changed('Hall', '', 'voted for'),
+  notices.moved('Monday', 'Friday', 'voted for'),
+  notices.deleted('Hall', 'booked'),
+  notices.restored('Hall', 'voted for'),
+  ...(['several', 'single', 'tally', 'votes'] as const).map(ruleNotice),
+])('the code $code alone gives the sentence that is stored for older versions', ({ text, code }) => {
+  expect(shownNotice({ text: 'reworded', code })).toBe(text);
 });
 
-test('notices of rules, and unknown ones, keep their English', () => {
-  const stored = [...Object.values(ruleNotices), 'did something new.'];
-  expect(stored.map(shownNotice)).toEqual(stored);
-});
+test.each([{}, { code: [] }, { code: ['cancelled', 'Hall'] }, { code: ['rule', 'constructor'] }])(
+  'a notice of an older or a later version keeps its sentence: %j',
+  more => {
+    expect(shownNotice({ text: 'did something.', ...more })).toBe('did something.');
+  },
+);

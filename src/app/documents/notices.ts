@@ -1,27 +1,20 @@
-/** Notices are stored as English sentences, which older versions show. This recognises them, to translate them. */
-import type { RuleChange } from '../../workspace/model/poll.ts';
-import { ruleNotices } from './poll/rule-notices.ts';
-import { ruleWords } from './poll/rule-words.ts';
-import type { notices } from '../../workspace/model/agreed.ts';
-import { words } from './notice-words.ts';
+/** Words a stored notice in the page's language, by its code. */
+import { withLocalDates } from '../../ui/wall-dates.ts';
+import type { ReviewEntry } from '../../workspace/model/review.ts';
 import { recordedTitle } from './dates/local-dates.ts';
+import { words } from './notice-words.ts';
+import { ruleWords } from './poll/rule-words.ts';
 
-const aboutItem =
-  /^(renamed|changed|moved|deleted|restored) “(.*?)”, which you (booked|voted for)\.(?: It is now “(.*)”\.(?: Please answer again\.)?)?$/;
+const actions = ['renamed', 'changed', 'moved', 'deleted', 'restored'] as const;
+const rules = ['several', 'single', 'tally', 'votes'] as const;
 
-/** Written by merge/write-repair.ts. */
-const aboutText = /^wrote “(.*)” while someone else changed that place too\.$/s;
-
-const titleOf = (stored = ''): string => recordedTitle(stored === 'Untitled' ? '' : stored);
-
-/** A notice of an unknown form is returned as it is. */
-export function shownNotice(stored: string): string {
-  const rule = (Object.keys(ruleNotices) as RuleChange[]).find(change => ruleNotices[change] === stored);
+/** A notice without a code, or with one of a later version, is shown as its English sentence. */
+export function shownNotice({ text, code = [] }: Pick<ReviewEntry, 'text' | 'code'>): string {
+  const [kind, detail = '', from = '', to = ''] = code;
+  if (kind === 'displaced') return words.displaced(detail);
+  const rule = rules.find(one => kind === 'rule' && one === detail);
   if (rule !== undefined) return `${words.rules[rule]} ${ruleWords[rule].effect}`;
-  const [, text] = aboutText.exec(stored) ?? [];
-  if (text !== undefined) return words.displaced(text);
-  const [, action, from, verb, to] = aboutItem.exec(stored) ?? [];
-  return action === undefined
-    ? stored
-    : words[action as keyof typeof notices](verb === 'booked', titleOf(from), titleOf(to));
+  const action = actions.find(one => one === kind);
+  if (action !== undefined) return words[action](detail === 'booked', recordedTitle(from), recordedTitle(to));
+  return withLocalDates(text);
 }

@@ -17,8 +17,10 @@ import {
 } from '@codemirror/view';
 import type { Stretch } from '../../space/codemirror/composition.ts';
 import { icons } from '../../ui/all-icons.ts';
+import { wholeListOf } from '../../ui/format.ts';
+import { quoted } from '../../ui/quote-words.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
-import { isReplaceable, matchesIn, replacing, type Query } from './matches.ts';
+import { isReplaceable, matchesIn, replacing, type Match, type Query } from './matches.ts';
 import { focusCaret } from './preview/cell-editor.ts';
 import { cellMarks } from './preview/cell-marks.ts';
 import { shownIn } from './shown.ts';
@@ -26,6 +28,7 @@ import { findWords } from './words.ts';
 
 /** Nobody counts further, and counting takes time on a long page. */
 const countMax = 1000;
+const variantsMax = 8;
 
 /** A longer page is searched again only when the typing pauses. */
 const quickUnitsMax = 20_000;
@@ -33,7 +36,7 @@ const pauseMs = 250;
 
 interface Search extends Query {
   readonly isOpen: boolean;
-  readonly matches: readonly Stretch[];
+  readonly matches: readonly Match[];
 }
 
 const setSearch = StateEffect.define<Partial<Omit<Search, 'matches'>>>();
@@ -55,7 +58,11 @@ const search: StateField<Search> = StateField.define<Search>({
       return { ...next, matches: next.isOpen ? matchesIn(transaction.state, next, countMax) : [] };
     return {
       ...next,
-      matches: before.matches.map(({ from, to }) => ({ from: changes.mapPos(from), to: changes.mapPos(to) })),
+      matches: before.matches.map(match => ({
+        ...match,
+        from: changes.mapPos(match.from),
+        to: changes.mapPos(match.to),
+      })),
     };
   },
   provide: field => [
@@ -72,7 +79,12 @@ const search: StateField<Search> = StateField.define<Search>({
     cellMarks.compute([field, 'selection'], state =>
       state.field(field).matches.map(match => {
         const key = classOf(state, match);
-        return { ...match, key, draw: (element: HTMLElement) => element.setAttribute('class', key) };
+        return {
+          from: match.from,
+          to: match.to,
+          key,
+          draw: (element: HTMLElement) => element.setAttribute('class', key),
+        };
       }),
     ),
   ],
@@ -164,11 +176,17 @@ class FindPanel implements Panel {
     return findNext(view);
   };
 
-  readonly #replaceAll: Command = view => {
-    const { state } = view;
-    view.dispatch(replacing(state, matchesIn(state, state.field(search)), this.#replacement));
-    return true;
-  };
+  /** Replaces the matches that are spelled in one of these ways. Undefined stands for the query's own spelling. */
+  #replaceAll(variants: readonly (string | undefined)[]): Command {
+    return view => {
+      const { state } = view;
+      const matches = matchesIn(state, state.field(search)).filter(({ variant }) =>
+        variants.includes(variant),
+      );
+      view.dispatch(replacing(state, matches, this.#replacement));
+      return true;
+    };
+  }
 
   get #field(): HTMLInputElement | null {
     return this.dom.querySelector('[main-field]');
@@ -190,6 +208,10 @@ class FindPanel implements Panel {
   #draw(): void {
     const view = this.#view;
     const query = view.state.field(search);
+    // Only what is listed can be replaced at once. Further spellings are listed after that.
+    const variants = [
+      ...new Set(query.matches.filter(isReplaceable).flatMap(({ variant }) => variant ?? [])),
+    ].slice(0, variantsMax);
     const valueOf = (event: Event): string => (event.currentTarget as HTMLInputElement).value;
     const button = (name: string, picture: TemplateResult | string, run: Command): TemplateResult =>
       html`<button type="button" title=${name} aria-label=${name} @click=${() => void run(view)}>
@@ -237,17 +259,25 @@ class FindPanel implements Panel {
         ${
           this.#isReplacing
             ? html`<div>
-                <input
-                  type="text"
-                  aria-label=${findWords.replaceWith}
-                  placeholder=${findWords.replaceWith}
-                  autocomplete="off"
-                  .value=${this.#replacement}
-                  @input=${(event: Event) => (this.#replacement = valueOf(event))}
-                />
-                ${button(findWords.replaceOne, findWords.replace, this.#replaceNext)}
-                ${button(findWords.replaceAll, findWords.all, this.#replaceAll)}
-              </div>`
+                  <input
+                    type="text"
+                    aria-label=${findWords.replaceWith}
+                    placeholder=${findWords.replaceWith}
+                    autocomplete="off"
+                    .value=${this.#replacement}
+                    @input=${(event: Event) => (this.#replacement = valueOf(event))}
+                  />
+                  ${button(findWords.replaceOne, findWords.replace, this.#replaceNext)}
+                  ${button(findWords.replaceAll, findWords.all, this.#replaceAll([undefined]))}
+                </div>
+                ${
+                  variants.length > 0
+                    ? html`<div aria-live="polite">
+                        ${findWords.variants(wholeListOf(variants.map(quoted), 'comma'))}
+                        ${button(findWords.replaceVariants, findWords.replaceVariants, this.#replaceAll(variants))}
+                      </div>`
+                    : nothing
+                }`
             : nothing
         }`,
       this.dom,

@@ -1,6 +1,7 @@
 /** Finds and replaces in the text that a page shows. */
 import { SearchCursor } from '@codemirror/search';
 import type { ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
+import { fold, foldAccents } from '../../base/text-match.ts';
 import type { Stretch } from '../../space/codemirror/composition.ts';
 import type { Piece } from '../../workspace/text/positions.ts';
 import { literalText } from '../../workspace/text/stored-text.ts';
@@ -16,29 +17,37 @@ export interface Query {
 
 export interface Match extends Stretch {
   readonly pieces: readonly Piece[];
-  /** False if it ends inside a character, as "cafe" does in "café". */
+  /** False if it ends inside a character, as "Fus" does in "Fuß". */
   readonly isWhole: boolean;
+  /** The text as it is written, if that differs from the query in more than case: "côté" for "cote". */
+  readonly variant: string | undefined;
 }
+
+const spellingOf = (text: string): string => text.normalize('NFKC').toLowerCase().replace(/[’‘ʼ]/g, "'");
 
 /** In the shown order. */
 export function matchesIn(state: EditorState, { text, matchesCase }: Query, countMax = Infinity): Match[] {
-  if (text === '') return [];
+  if (fold(text) === '') return [];
   const shown = shownIn(state);
   const cursor = new SearchCursor(
     state.toText(shown.text),
     text,
     0,
     undefined,
-    matchesCase ? undefined : one => one.toLowerCase(),
+    matchesCase ? foldAccents : fold,
   );
   const matches: Match[] = [];
   while (!cursor.next().done) {
-    const found = cursor.value;
-    const pieces = shown.piecesIn(found.from, found.to);
+    const { from: start, precise: isWhole } = cursor.value;
+    // An accent that is a character of its own belongs to the match.
+    let end = cursor.value.to;
+    while (end < shown.text.length && fold(shown.text.charAt(end)) === '') end++;
+    const pieces = shown.piecesIn(start, end);
     // The number of an item is no match by itself.
     if (pieces.every(({ kind, from, to }) => kind === 'drawn' && from < to)) continue;
-    if (matches.push({ ...shown.toStored(found.from, found.to), pieces, isWhole: found.precise }) > countMax)
-      break;
+    const written = shown.text.slice(start, end);
+    const variant = spellingOf(written) === spellingOf(text) ? undefined : written;
+    if (matches.push({ ...shown.toStored(start, end), pieces, isWhole, variant }) > countMax) break;
   }
   return matches;
 }

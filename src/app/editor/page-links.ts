@@ -5,6 +5,7 @@
  */
 import { Facet, StateEffect, StateField, type EditorState, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
+import { containsWords } from '../../base/text-match.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { escapeWords } from '../../space/pages/escape.ts';
 import { addressOf } from '../images/image-shelf.ts';
@@ -27,11 +28,10 @@ const choicesMax = 8;
 function choices(state: EditorState, typed: string): Choice[] {
   // Who closes the brackets means them.
   if (typed.includes(']')) return [];
-  const words = typed.split(/\s+/).filter(Boolean);
   return state
     .facet(documents)
     .flatMap(list => list())
-    .filter(({ shown }) => words.every(word => shown.toLowerCase().includes(word)))
+    .filter(({ shown }) => containsWords(shown, typed))
     .slice(0, choicesMax)
     .map(({ documentId, shown }) => ({
       label: shown,

@@ -1,6 +1,7 @@
 /** What can be inserted, by name. `/` at the beginning of a line offers it, and so do "+" and Alt+F10. */
 import type { EditorState, Extension } from '@codemirror/state';
 import { keymap, type EditorView } from '@codemirror/view';
+import { beginsWord } from '../../base/text-match.ts';
 import { attachFiles, chooseAttachments } from './attaching.ts';
 import { menuSource, toggleMenu, type Choice } from './caret-menu.ts';
 import { chooseImage } from './choose-image.ts';
@@ -64,7 +65,7 @@ function blocks(state: EditorState): BlockChoice[] {
 export const insertMenu = {
   name: labels.insert,
   choices(state: EditorState, typed: string): Choice[] {
-    const fits = (names: string): boolean => ` ${names.toLowerCase()}`.includes(` ${typed}`);
+    const fits = (names: string): boolean => beginsWord(names, typed);
     const all = blocks(state);
     return [
       ...new Set([...all.filter(({ label }) => fits(label)), ...all.filter(({ id }) => fits(synonyms[id]))]),

@@ -100,4 +100,7 @@ export const findWords = {
   replaceOne: t('editor.find.replaceOne', 'Replace this one'),
   replaceAll: t('editor.find.replaceAll', 'Replace all'),
   all: t('editor.find.all', 'All'),
+  variants: (texts: string): string =>
+    t('editor.find.variants', 'Spelled differently, and left out of All: {texts}', { texts }),
+  replaceVariants: t('editor.find.replaceVariants', 'Replace these too'),
 };

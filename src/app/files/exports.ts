@@ -144,7 +144,7 @@ async function asRows(
   const tables = content.asTables?.(session, documentId);
   const details = tables?.at(-1);
   if (tables === undefined || details === undefined) return undefined;
-  const { csvOf, workbookOf } = await import('./spreadsheets.ts');
+  const { csvOf, workbookOf } = await import('../documents/spreadsheets.ts');
   const blob = format === 'xlsx' ? await workbookOf(tables) : new Blob([csvOf(details)], { type: types.csv });
   return { name: fileNameOf(storedTitleOf(listed), format), blob };
 }
@@ -156,7 +156,7 @@ async function spaceAsRows(
   documents: readonly ListedDocument[],
   format: 'xlsx' | 'csv',
 ): Promise<ExportedFile> {
-  const { csvOf, workbookOf } = await import('./spreadsheets.ts');
+  const { csvOf, workbookOf } = await import('../documents/spreadsheets.ts');
   const sheets: Table[] = [];
   const files: Zippable = {};
   const paths = pathsOf(session, documents, 'csv');

@@ -6,7 +6,7 @@ import { readBookings } from '../../bookings/booking-sheet.ts';
 import { addDocument, readCatalogue } from '../../workspace/model/catalogue.ts';
 import { readBoard } from '../../workspace/model/board.ts';
 import { readPoll } from '../../workspace/model/poll.ts';
-import { workbookOf } from '../files/spreadsheets.ts';
+import { workbookOf } from '../documents/spreadsheets.ts';
 import { showSpace } from '../shell.ts';
 import { faultsInTheme } from '../testing/axe.ts';
 import { eventually } from '../testing/eventually.ts';

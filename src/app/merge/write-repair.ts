@@ -77,6 +77,7 @@ export function writeRepair(
         type: 'notice',
         target: { documentId },
         text: `wrote “${text}” while someone else changed that place too.`,
+        code: ['displaced', text],
         author: deviceOf(char.id.replicaId),
         // Only its addressee sees a notice.
         to: deviceOf(char.id.replicaId),

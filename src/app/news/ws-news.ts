@@ -26,6 +26,7 @@ import { documentHref } from '../session/route.ts';
 import { isWithdrawn, readGuests } from '../../guests/members/records.ts';
 import { examples } from '../documents/examples.ts';
 import { askName, needsName } from '../people/name-question.ts';
+import { readReview } from '../../workspace/model/review.ts';
 import { shownNotice } from '../documents/notices.ts';
 import { withLocalDates } from '../../ui/wall-dates.ts';
 
@@ -99,8 +100,11 @@ export class WsNews extends LitElement {
     return this.view.documents.find(one => one.documentId === documentId);
   }
 
-  #textOf({ type, text, documentId, wallMs, request }: NewsEntry): string {
-    if (type === 'notice') return shownNotice(text);
+  #textOf({ id, type, text, documentId, wallMs, request }: NewsEntry): string {
+    if (type === 'notice')
+      return shownNotice(
+        readReview(this.session.catalogue.document).find(({ key }) => key === id) ?? { text },
+      );
     if (type === 'confirmed' || type === 'moved-up' || type === 'refused') return withLocalDates(text);
     if (type !== 'guests' || request) return text;
     const guests = readGuests(this.session.valuesOf(documentId).document);

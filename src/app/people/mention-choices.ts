@@ -1,4 +1,5 @@
 /** The people that `@` suggests. */
+import { beginsWord } from '../../base/text-match.ts';
 import { handleOf } from '../../ui/mentions.ts';
 import { nameOf } from '../../ui/names.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -33,12 +34,12 @@ export function peopleToMention(session: SpaceSession, typed: string): MentionCh
       handle: handleOf(person, all),
       hint: person.deviceId === self ? words.you : here.includes(person.deviceId) ? words.online : '',
     }))
-    // Documents have the English word in every language.
+    // The English word is inserted, since versions up to 1.3 know no other.
     .concat({ label: words.everyone, handle: 'everyone', hint: '' })
-    .filter(({ label, handle }) =>
-      [label, handle].some(name => ` ${name.toLowerCase()}`.includes(` ${typed}`)),
-    );
-  if (found.length === 1 && found[0]?.handle.toLowerCase() === typed) return [];
+    .filter(({ label, handle }) => [label, handle].some(name => beginsWord(name, typed)));
+  const [only, ...others] = found;
+  if (others.length === 0 && [only?.handle, only?.label].some(name => name?.toLowerCase() === typed))
+    return [];
   return found
     .slice(0, choicesMax)
     .map(({ label, hint, handle }) => ({ label, hint, insert: `@${handle} ` }));

@@ -65,6 +65,42 @@ describe('Finder', () => {
     expect(found?.marks.map(([from, to]) => found.snippet.slice(from, to))).toEqual(['the', 'the', 'office']);
   });
 
+  test.each([
+    ['AG', 'AG'],
+    ['ete', 'été'],
+    ['anne', 'Anne'],
+    ["d'Anne", 'd'],
+    ['soeur', 'sœur'],
+    ['FUSS', 'Fuß'],
+    ['Versammlung', 'Jahreshauptversammlung'],
+    ['haupt fuß', 'Fuß'],
+  ])('[MATCH2] “%s” finds “%s”', (query, word) => {
+    const finder = new Finder();
+    const text = 'Vote à l’AG, pour l’été, chez la sœur d’Anne. Zu Fuß zur Jahreshauptversammlung.';
+    finder.put(page(1, text));
+    expect(finder.find(query, 50).found.map(({ from, to }) => text.slice(from, to))).toEqual([word]);
+  });
+
+  test('[MATCH3] a part of a compound is found after whole words and beginnings, however often it is there', () => {
+    const letters = (minLength: number) =>
+      fc.string({ unit: fc.constantFrom(...'abcdeäöß'), minLength, maxLength: 9 });
+    fc.assert(
+      fc.property(letters(3), letters(4), letters(0), (head, part, tail) => {
+        const finder = new Finder();
+        finder.put(page(1, `xyz${head}${part}${tail} `.repeat(9)));
+        finder.put(page(2, `${part}xyz `.repeat(5)));
+        finder.put(page(3, `${part} and many other words`));
+        finder.put(page(4, 'nothing'));
+        expect(finder.find(part, 50).found.map(({ documentId }) => documentId)).toEqual([
+          id(3),
+          id(2),
+          id(1),
+        ]);
+      }),
+      { numRuns: 30 },
+    );
+  });
+
   test('words of a script without spaces are found inside a line', () => {
     const finder = new Finder();
     finder.put(page(1, '明日は北の港で会いましょう'));

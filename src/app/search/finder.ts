@@ -2,11 +2,13 @@
  * The index of a space, and what is found in it. MiniSearch finds the parts. For the few parts that
  * are shown, this file looks for the words around the best place.
  */
-import MiniSearch from 'minisearch';
+import MiniSearch, { type Query, type SearchResult } from 'minisearch';
 import type { DocumentId } from '../../base/ids.ts';
+import { fold, wordPattern } from '../../base/text-match.ts';
 import type { ShownText } from '../../workspace/text/positions.ts';
 import { shownText } from '../../workspace/text/shown-text.ts';
 import { partsOfPage, type Part, type SearchedDocument } from '../documents/search-parts.ts';
+import { Compounds } from './compounds.ts';
 
 export interface Found {
   readonly documentId: DocumentId;
@@ -32,20 +34,8 @@ const perDocumentFirst = 10;
 const before = 32;
 const snippetUnits = 140;
 
-/** A word. In scripts that write no spaces, each letter is a word. */
-const words =
-  /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}]|[\p{L}\p{N}][\p{L}\p{N}\p{M}’']*/gu;
-
-/** A word as it is compared: `É` and `e` are one letter to somebody who searches. */
-function plain(word: string): string {
-  return word
-    .toLowerCase()
-    .normalize('NFD')
-    .replace(/[\p{M}’']/gu, '');
-}
-function wordsOf(text: string): string[] {
-  return text.match(words) ?? [];
-}
+/** The words as the index has them. */
+const wordsOf = (text: string): string[] => (text.match(wordPattern) ?? []).map(fold);
 
 /** `from` counts in the shown text of `page`. */
 type IndexedPart = Part & { readonly page?: ShownText };
@@ -56,16 +46,16 @@ interface Indexed {
 }
 
 export class Finder {
+  readonly #compounds = new Compounds();
   readonly #index = new MiniSearch<Indexed>({
     fields: ['text'],
     tokenize: wordsOf,
-    processTerm: plain,
-    searchOptions: {
-      combineWith: 'AND',
-      prefix: term => term.length > 1,
-      fuzzy: term => (term.length > 4 ? 0.2 : false),
-      maxFuzzy: 2,
+    processTerm: term => {
+      this.#compounds.add(term);
+      return term;
     },
+    // The words of a query are folded already, and are no words of the space.
+    searchOptions: { tokenize: term => [term], processTerm: term => term, maxFuzzy: 2 },
   });
   readonly #parts = new Map<number, { readonly documentId: DocumentId; readonly part: IndexedPart }>();
   readonly #ids = new Map<DocumentId, readonly number[]>();
@@ -93,19 +83,37 @@ export class Finder {
 
   /** The best `limit` results. */
   find(query: string, limit: number): Findings {
-    const counts = new Map<DocumentId, number>();
-    const ranked = this.#index.search(query).flatMap(({ id, terms }) => {
-      const known = this.#parts.get(id as number);
-      if (known === undefined) return [];
-      const count = counts.get(known.documentId) ?? 0;
-      counts.set(known.documentId, count + 1);
-      return [{ ...known, terms, turn: Math.floor(count / perDocumentFirst) }];
+    const typed = wordsOf(query);
+    const results = this.#index.search({
+      combineWith: 'AND',
+      queries: typed.map(word => this.#queryFor(word)),
     });
+    // Whole words, then beginnings and typing errors, then parts of compounds. Within each, the index's order stays.
+    const tiers: [whole: SearchResult[], near: SearchResult[], inCompound: SearchResult[]] = [[], [], []];
+    for (const result of results) {
+      if (typed.every(word => result.terms.includes(word))) tiers[0].push(result);
+      else tiers[typed.every(word => result.queryTerms.includes(word)) ? 1 : 2].push(result);
+    }
+    const counts = new Map<DocumentId, number>();
+    const ranked = tiers.flatMap((tierResults, tier) =>
+      tierResults.flatMap(({ id, terms }) => {
+        const known = this.#parts.get(id as number);
+        if (known === undefined) return [];
+        const count = counts.get(known.documentId) ?? 0;
+        counts.set(known.documentId, count + 1);
+        return [{ known, terms, tier, turn: Math.floor(count / perDocumentFirst) }];
+      }),
+    );
     const found = ranked
-      .sort((a, b) => a.turn - b.turn)
+      .sort((a, b) => a.tier - b.tier || a.turn - b.turn)
       .slice(0, limit)
-      .flatMap(({ documentId, part, terms }) => foundIn(documentId, part, new Set(terms)) ?? []);
+      .flatMap(({ known: { documentId, part }, terms }) => foundIn(documentId, part, new Set(terms)) ?? []);
     return { found, total: found.length + Math.max(0, ranked.length - limit) };
+  }
+
+  #queryFor(word: string): Query {
+    const near = { queries: [word], prefix: word.length > 1, fuzzy: word.length > 4 && 0.2 };
+    return { combineWith: 'OR', queries: [near, ...this.#compounds.containing(word)] };
   }
 }
 
@@ -121,8 +129,8 @@ function foundIn(
   terms: ReadonlySet<string>,
 ): Found | undefined {
   const hits: Hit[] = [];
-  for (const { 0: word, index } of text.matchAll(words)) {
-    const compared = plain(word);
+  for (const { 0: word, index } of text.matchAll(wordPattern)) {
+    const compared = fold(word);
     if (terms.has(compared)) hits.push({ at: index, end: index + word.length, word: compared });
   }
   const best = bestOf(hits);

@@ -3,6 +3,7 @@
  * menus are made from it. The screen decides what a command does (`CommandActions`); a command that
  * has nothing to do at the moment is not offered.
  */
+import { containsWords, foldedWords } from '../../base/text-match.ts';
 import { documentKinds, kinds } from '../documents/by-kind.ts';
 import type { IconName } from '../../ui/all-icons.ts';
 import { isApple } from '../../ui/keys.ts';
@@ -294,16 +295,14 @@ export const localKeys: readonly {
  * contains them somewhere; undefined: neither.
  */
 export function rankOf(query: string, label: string, also = ''): number | undefined {
-  const typed = folded(query).split(/\s+/).filter(Boolean);
-  const said = folded(label);
-  const words = `${said} ${folded(also)}`.split(/[^\p{L}\p{N}]+/u);
-  if (typed.every(word => said.split(/[^\p{L}\p{N}]+/u).some(one => one.startsWith(word)))) return 0;
-  if (typed.every(word => words.some(one => one.startsWith(word)))) return 1;
-  return typed.every(word => said.includes(word)) ? 2 : undefined;
+  const typed = foldedWords(query);
+  const beginWordsOf = (text: string): boolean => {
+    const words = foldedWords(text);
+    return typed.every(word => words.some(one => one.startsWith(word)));
+  };
+  // A query of signs alone has no words, and fits only where it stands.
+  const hasWords = typed.length > 0 || query.trim() === '';
+  if (hasWords && beginWordsOf(label)) return 0;
+  if (hasWords && beginWordsOf(`${label} ${also}`)) return 1;
+  return containsWords(label, query) ? 2 : undefined;
 }
-
-const folded = (text: string): string =>
-  text
-    .normalize('NFD')
-    .replace(/[\u0300-\u036f]/g, '')
-    .toLowerCase();

@@ -5,6 +5,7 @@
  */
 import { LitElement, adoptStyles, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
+import { containsWords } from '../../base/text-match.ts';
 import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
 import { icons } from '../../ui/all-icons.ts';
 import type { Findings, Found } from '../search/finder.ts';
@@ -34,8 +35,6 @@ export interface SearchLocation {
 const followMs = 700;
 /** Results shown at first, and added by each press of the button below them. */
 const pageSize = 50;
-
-const folded = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
 @customElement('ws-search')
 export class WsSearch extends LitElement {
@@ -112,11 +111,7 @@ export class WsSearch extends LitElement {
       if (asked !== this.#asked) return;
       this.#files = listedFiles(session)
         .map(({ name }) => name)
-        .filter(name =>
-          folded(typed)
-            .split(/\s+/)
-            .every(word => folded(name).includes(word)),
-        );
+        .filter(name => containsWords(name, typed));
       this.findings = findings;
       this.failed = false;
     } catch (error) {

@@ -5,7 +5,14 @@ import type { Document } from '../../crdt/document/document.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
 import { checkText, WorkspaceError } from '../arguments.ts';
 import type { WorkspaceContext } from '../context.ts';
-import { notices, notifyParties, recordAgreed, recordRename, type Party } from '../model/agreed.ts';
+import {
+  notices,
+  notifyParties,
+  recordAgreed,
+  recordRename,
+  type Notice,
+  type Party,
+} from '../model/agreed.ts';
 import {
   removeDocument,
   renameDocument,
@@ -183,10 +190,12 @@ export abstract class DocumentHandle<Snapshot> {
     this.transact(document => recordRename(document, rename, parties, this.context.directory()));
     this.#notify(node, parties, notices.renamed(from, to, verb));
   }
-  #notify(node: Target['node'], parties: readonly Party[], text: string): void {
+  #notify(node: Target['node'], parties: readonly Party[], notice: Notice): void {
     const [author, directory] = [this.context.self.deviceId, this.context.directory()];
     const others = parties.filter(({ deviceId }) => !directory.isSame(deviceId, author));
     const target = { documentId: this.documentId, ...(node && { node }) };
-    this.context.catalogue.transact(catalogue => notifyParties(catalogue, others, { target, author, text }));
+    this.context.catalogue.transact(catalogue =>
+      notifyParties(catalogue, others, { ...notice, target, author }),
+    );
   }
 }

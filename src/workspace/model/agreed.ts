@@ -8,7 +8,7 @@ import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
 import { encodePerson, type Directory, type PersonRef } from './people.ts';
-import { addToReview, targetKey, type Target } from './review.ts';
+import { addToReview, targetKey, type NoticeCode, type Target } from './review.ts';
 
 /** One booking or one vote. */
 export interface Party {
@@ -65,25 +65,41 @@ export function recordRename(
 }
 
 export const quoted = (title: string): string => `“${title || 'Untitled'}”`;
-const agreedTo = (verb = ''): string => `, which you ${verb}.`;
+const agreedTo = (verb: string): string => `, which you ${verb}.`;
 
-/** The texts of notices. They are stored, and shown after the name of their author. */
+/** What a notice says, after the name of its author. */
+export interface Notice {
+  /** In English, for versions that do not know the code. */
+  readonly text: string;
+  readonly code: NoticeCode;
+}
+
+const changing =
+  (action: string, request = '') =>
+  (from: string, to: string, verb = ''): Notice => ({
+    text: `${action} ${quoted(from)}${agreedTo(verb)} It is now ${quoted(to)}.${request}`,
+    code: [action, verb, from, to],
+  });
+const concerning =
+  (action: string) =>
+  (title: string, verb = ''): Notice => ({
+    text: `${action} ${quoted(title)}${agreedTo(verb)}`,
+    code: [action, verb, title],
+  });
+
 export const notices = {
-  renamed: (from: string, to: string, verb?: string): string =>
-    `renamed ${quoted(from)}${agreedTo(verb)} It is now ${quoted(to)}.`,
-  changed: (from: string, to: string, verb?: string): string =>
-    `changed ${quoted(from)}${agreedTo(verb)} It is now ${quoted(to)}.`,
-  moved: (from: string, to: string, verb?: string): string =>
-    `moved ${quoted(from)}${agreedTo(verb)} It is now ${quoted(to)}. Please answer again.`,
-  deleted: (title: string, verb?: string): string => `deleted ${quoted(title)}${agreedTo(verb)}`,
-  restored: (title: string, verb?: string): string => `restored ${quoted(title)}${agreedTo(verb)}`,
+  renamed: changing('renamed'),
+  changed: changing('changed'),
+  moved: changing('moved', ' Please answer again.'),
+  deleted: concerning('deleted'),
+  restored: concerning('restored'),
 };
 
 /** Leaves a notice in Review for each of the parties' devices. Guests see the change on their own page. */
 export function notifyParties(
   catalogue: Document,
   parties: readonly Party[],
-  notice: { readonly target: Target; readonly author: DeviceId; readonly text: string },
+  notice: Notice & { readonly target: Target; readonly author: DeviceId },
 ): void {
   for (const to of new Set(parties.map(({ deviceId }) => deviceId).filter(id => !isGuestId(id))))
     addToReview(catalogue, { ...notice, key: `${targetKey(notice.target)} ${to}`, type: 'notice', to });

@@ -37,12 +37,17 @@ const entryTypes = [
   'rivals',
 ] as const;
 
+/** The kind of a notice, and then its values. Each reader words it in their own language. */
+export type NoticeCode = readonly string[];
+
 export interface ReviewEntry {
   /** Equal on all devices that find the same loss. */
   readonly key: string;
   readonly type: (typeof entryTypes)[number];
   readonly target: Target;
   readonly text: string;
+  /** Of a notice. Versions up to 1.3 write none. */
+  readonly code?: NoticeCode;
   readonly author?: DeviceId | undefined;
   readonly to?: DeviceId | undefined;
   /** The stored entries that are shown together as this one. */
@@ -62,11 +67,12 @@ export function readReview(catalogue: Document): readonly ReviewEntry[] {
 
 /** Does nothing if the entry is there, or was closed. A notice replaces the one before it. */
 export function addToReview(catalogue: Document, entry: ReviewEntry): void {
-  const { key, type, target, text, author = null, to = null } = entry;
+  const { key, type, target, text, code, author = null, to = null } = entry;
   const entries = catalogue.map('review');
   if (type !== 'notice' && (entries.has(key) || catalogue.root.gSet('reviewed').has(key))) return;
   const { documentId = null, node } = target;
-  entries.set(key, [type, documentId, node?.tree ?? null, node ? keyOf(node.id) : null, text, author, to]);
+  const fields = [type, documentId, node?.tree ?? null, node ? keyOf(node.id) : null, text, author, to];
+  entries.set(key, code ? [...fields, [...code]] : fields);
 }
 
 export function closeEntry(
@@ -80,10 +86,10 @@ export function closeEntry(
 }
 
 function decodeEntry(key: string, value: Value | undefined): ReviewEntry[] {
-  const [code, document, tree, node, text, author, to] = Array.isArray(value)
+  const [stored, document, tree, node, text, author, to, code] = Array.isArray(value)
     ? (value as readonly Value[])
     : [];
-  const type = entryTypes.find(one => one === code);
+  const type = entryTypes.find(one => one === stored);
   if (type === undefined) return [];
   const idOf = (id: Value | undefined) => (typeof id === 'string' && isId(id) ? id : undefined);
   const [documentId, id] = [idOf(document) as DocumentId | undefined, nodeOf(node)];
@@ -95,6 +101,9 @@ function decodeEntry(key: string, value: Value | undefined): ReviewEntry[] {
       type,
       target: isNode ? { documentId, node: { tree, id } } : documentId === undefined ? {} : { documentId },
       text: textValue(text, textLengthMax),
+      ...(Array.isArray(code) && {
+        code: (code as readonly Value[]).map(one => textValue(one, textLengthMax)),
+      }),
       author: idOf(author) as DeviceId | undefined,
       to: idOf(to) as DeviceId | undefined,
     },

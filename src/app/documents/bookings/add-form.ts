@@ -1,7 +1,7 @@
 /** The line in which one writes what else can be booked, and how. */
 import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 import { storeDraft } from '../../../ui/drafts.ts';
-import { mayBeDates } from '../dates/dates.ts';
+import { areDates } from '../dates/grammar/names-date.ts';
 import { tell } from '../../../ui/tell.ts';
 import { askSlots, slotRefusal } from './add-slots.ts';
 import { takesLists } from '../takes-lists.ts';
@@ -22,7 +22,7 @@ export function addForm(
   const pasted = takesLists('bookings', async (items, { addSlotItems }, remarks) => {
     const lines = items.map(({ title }) => title);
     const isPlain = kind !== 'seats' && items.every(({ places, when }) => (places ?? when) === undefined);
-    if (isPlain && mayBeDates(lines) && (await askSlots(host, editing, usual, { lines })) !== 'text') return;
+    if (isPlain && areDates(lines) && (await askSlots(host, editing, usual, { lines })) !== 'text') return;
     await editing.addAll(async () => {
       remarks.push(...(await addSlotItems(editing, items, undefined, { kind, places: usual })));
     });
@@ -47,7 +47,7 @@ export function addForm(
       const text = field?.value.trim() ?? '';
       const refusal = slotRefusal(editing.session);
       if (refusal !== undefined) tell(host, 'remark-made', refusal);
-      else if (kind !== 'seats' && mayBeDates([text])) void addSentence(text, places);
+      else if (kind !== 'seats' && areDates([text])) void addSentence(text, places);
       else submitDraft(field, title => add(title, places));
     }}
   >

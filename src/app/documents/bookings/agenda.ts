@@ -169,7 +169,7 @@ export class Agenda {
 
   #grid(week: readonly string[], dated: readonly Bookable[], view: AgendaView): TemplateResult {
     const days = daysOf(dated);
-    const [monday = '', sunday = ''] = [week[0], week.at(-1)];
+    const [firstDay = '', lastDay = ''] = [week[0], week.at(-1)];
     const busy = week.flatMap(date => days.get(date) ?? []);
     const chosen = week.flatMap(date => days.get(date)?.lines ?? []).find(({ key }) => key === this.#chosen);
     const turn = (weeks: number, label: string, sign: string) =>
@@ -177,7 +177,7 @@ export class Agenda {
         type="button"
         class="button quiet"
         aria-label=${label}
-        @click=${() => void this.#showWeek(monday, weeks)}
+        @click=${() => void this.#showWeek(firstDay, weeks)}
       >
         ${sign}
       </button>`;
@@ -201,7 +201,7 @@ export class Agenda {
     };
     return html`<div class="turn">
         ${turn(-1, words.agenda.before, '‹')}
-        <h2 aria-live="polite">${dayText(monday)} – ${dayText(sunday)}</h2>
+        <h2 aria-live="polite">${dayText(firstDay)} – ${dayText(lastDay)}</h2>
         ${turn(1, words.agenda.after, '›')}
       </div>
       <div class="week">

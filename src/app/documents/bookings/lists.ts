@@ -1,4 +1,4 @@
-/** A sheet's lists: a printed page for each name or day, and a CSV with a row for each booking. */
+/** A sheet's lists: a printed page for each name or day, and a spreadsheet with a row for each booking. */
 import { confirmedOf, type BookingSheet, type Decisions } from '../../../bookings/booking-sheet.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { replyOf } from '../../../guests/members/guest-requests.ts';
@@ -14,7 +14,7 @@ import type {} from '../print-request.ts';
 import { words } from './words.ts';
 
 /** Date, start and end, in the slot's own zone. An end on another day has its date. */
-function timeCells({ startMs, endMs, zone, isAllDay }: TimeSpan): string[] {
+export function timeCells({ startMs, endMs, zone, isAllDay }: TimeSpan): string[] {
   const start = wallTime(startMs, zone);
   const end = wallTime(endMs - Number(isAllDay), zone);
   const endDate = end.date === start.date ? '' : end.date;
@@ -67,9 +67,18 @@ export function listItems(host: HTMLElement, editing: Editing, sheet: BookingShe
         ),
       (error: unknown) => reportUnloaded(host, error),
     );
+  // Excel splits a CSV at the locale's separator, so German and French Excel show ours as one column.
+  const downloadWorkbook = (): void =>
+    void import('../spreadsheets.ts')
+      .then(({ workbookOf }) => workbookOf([bookingsTable(values.document, sheet, session.group)]))
+      .then(
+        workbook => saveFile(`${shown}.xlsx`, workbook),
+        (error: unknown) => reportUnloaded(host, error),
+      );
   return [
     ...(sheet.bookables.some(({ when }) => when?.label !== '') ? [print('name')] : []),
     ...(sheet.bookables.some(({ when }) => when) ? [print('day')] : []),
+    { label: words.lists.xlsx, run: downloadWorkbook },
     { label: words.lists.csv, run: download },
   ];
 }

@@ -149,6 +149,7 @@ export const words = {
       name: t('bookings.lists.print.name', 'Print a page for each name'),
       day: t('bookings.lists.print.day', 'Print a page for each day'),
     },
+    xlsx: t('bookings.lists.xlsx', 'Download bookings for Excel (.xlsx)'),
     csv: t('bookings.lists.csv', 'Download the bookings (.csv)'),
     what: t('bookings.lists.what', 'What'),
     when: t('bookings.lists.when', 'When'),

@@ -2,13 +2,15 @@ import { describe, expect, test } from 'vitest';
 import { datedTitle, decodeSpan, encodeSpan, type Dated } from '../../../base/time-span.ts';
 import { readCalendar, writeCalendar } from './icalendar.ts';
 import { spanAsJson, spanInJson } from './json.ts';
-import { areDates, orderIn, parseDates } from './parse.ts';
+import { areDates } from './grammar/names-date.ts';
+import { orderIn, parseDates, parseSentence } from './parse.ts';
 import { expandSeries, weekOf, type Series } from './series.ts';
-import { parseSeries } from './sentence.ts';
+import { locales, useLocale } from './phrases/locales.testing.ts';
 import { showSpan } from './local-dates.ts';
 
 const zone = 'Europe/Berlin';
 const today = '2027-01-01';
+const formOf = (line: string) => parseSentence(line, { today, zone, order: 'day-first' })?.form;
 const iso = (atMs: number): string => new Date(atMs).toISOString().slice(0, 16);
 const on = (day: string, more: Partial<Series> = {}) =>
   expandSeries({
@@ -24,7 +26,7 @@ const on = (day: string, more: Partial<Series> = {}) =>
 
 describe('a series', () => {
   test('keeps its wall-clock times across the change to summer time', () => {
-    const series = parseSeries('Every Saturday from 9 to 17, each hour, until June', today)!;
+    const series = formOf('Every Saturday from 9 to 17, each hour, until June')!;
     const spans = expandSeries({ ...series, zone });
     expect(spans).toHaveLength(26 * 8);
     expect(new Set(spans.map(span => showSpan(span, zone).hours)).size).toBe(8);
@@ -79,9 +81,16 @@ describe('a series', () => {
     expect(() => on('2027-01-02', more)).toThrow(reason);
   });
 
-  test('a week begins on Monday, also across a new year', () => {
-    expect([weekOf('2027-01-03')[0], weekOf('2027-01-03', 1)[6]]).toEqual(['2026-12-28', '2027-01-10']);
-  });
+  test.each(locales)(
+    '[DATE8] in %s a week begins as it does there, and a series has the same days',
+    locale => {
+      useLocale(locale);
+      const edges = /US|CA|MX/.test(locale) ? ['2027-01-03', '2027-01-16'] : ['2026-12-28', '2027-01-10'];
+      expect([weekOf('2027-01-03')[0], weekOf('2027-01-03', 1)[6]]).toEqual(edges);
+      const spans = on('2027-01-02', { lastDay: '2027-01-20', repeat: 'fortnightly', weekdays: [6, 7] });
+      expect(spans.map(({ startMs }) => iso(startMs).slice(8, 10))).toEqual(['02', '03', '16', '17']);
+    },
+  );
 });
 
 test.each([
@@ -94,9 +103,12 @@ test.each([
     { weekdays: [1, 2, 3, 4, 5], from: '08:30', to: '', lastDay: '2027-02-01' },
   ],
   ['Every Sunday 9 until 17 until March 2028', { from: '09:00', to: '17:00', lastDay: '2028-03-31' }],
-  ['Every day 9-5pm every half hour until 3/4', { from: '09:00', to: '17:00', minutes: 30, lastDay: '' }],
+  [
+    'Every day 9-5pm every half hour until 3/4',
+    { from: '09:00', to: '17:00', minutes: 30, lastDay: '2027-04-03' },
+  ],
 ])('the sentence “%s” fills in the form', (sentence, form) => {
-  expect(parseSeries(sentence, today)).toMatchObject(form);
+  expect(formOf(sentence)).toMatchObject(form);
 });
 
 describe('a pasted list', () => {
@@ -125,19 +137,22 @@ describe('a pasted list', () => {
     ]);
   });
   test('3/4 is asked about, unless another line settles it', () => {
-    expect(orderIn(['4/4', '3/4'])).toMatchObject({ text: '3/4' });
-    expect([orderIn(['3/4', '25/4']), orderIn(['3/4', '4/25'])]).toEqual(['day-first', 'month-first']);
+    expect(orderIn(['4/4', '3/4'], today)).toMatchObject({ text: '3/4' });
+    expect([orderIn(['3/4', '25/4'], today), orderIn(['3/4', '4/25'], today)]).toEqual([
+      'day-first',
+      'month-first',
+    ]);
     expect([titles(['3/4']), titles(['3/4'], 'month-first')]).toEqual([
       ['Sat 3 Apr 2027'],
       ['Thu 4 Mar 2027'],
     ]);
   });
   test('text without a date stays text, and an impossible date or time is named', () => {
-    expect([
-      areDates(['Saturday 9:00']),
-      areDates(['Market 3', 'Decking 2']),
-      parseSeries('Every seat', today),
-    ]).toEqual([false, false, undefined]);
+    expect([areDates(['Saturday 9:00']), areDates(['Market 3', 'Decking 2']), formOf('Every seat')]).toEqual([
+      false,
+      false,
+      undefined,
+    ]);
     expect(() => titles(['30 Feb 2027'])).toThrow('“30 Feb 2027” isn’t a date');
     expect(() => titles(['3 Feb 2027 25:00'])).toThrow('“25:00” isn’t a time');
   });

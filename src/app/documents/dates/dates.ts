@@ -11,17 +11,6 @@ import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { frameWords } from '../../session/frame-words.ts';
 import { words } from '../editing-words.ts';
 
-const month = '(?:jan|ene|f[eé][bv]|m[aä]r|a[pvb]r|ma[iy]|jui?[nl]|aug|ago|aoû|sep|o[ck]t|nov|d[eéi][cz])';
-const datePattern = new RegExp(
-  String.raw`\p{Nd}(?:/\p{Nd}|\. ?\d+\.|-\d+-\d)|\d\S* ?(?:of |de )?${month}|\b${month}\S* \d|\btomorrow\b.*\d`,
-  'iu',
-);
-
-/** A cheap test for text that may name dates, so that other text loads nothing and waits for nothing. */
-export const mayBeDates = (lines: readonly string[]): boolean =>
-  (lines.length === 1 && /\bevery \w|\bmonth(?:ly)?\b/i.test(lines[0] ?? '')) ||
-  2 * lines.filter(line => datePattern.test(line)).length >= lines.length;
-
 export function reportUnloaded(host: HTMLElement, error: unknown): void {
   console.error(error);
   tell(host, 'remark-made', frameWords.unloaded);

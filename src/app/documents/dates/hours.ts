@@ -1,67 +1,112 @@
-/**
- * Times of day in typed text. They are taken out before chrono reads the day, because chrono takes
- * "3 April 18-20" for three days, "3 April 19 Uhr" for 2019, and starts "9-5pm" in the evening.
- */
+/** Turns written times into times of day (DATE5 of SPEC.md). */
+import type { Parts, WrittenTime } from './grammar/parts.ts';
+import type { DayPart } from './grammar/vocabulary.ts';
 import { DateError } from './series.ts';
 import { words } from './words.ts';
 
 export type HalfDay = 'am' | 'pm';
 
-export interface Hours {
-  /** As written; empty if there are none. */
+/** Hours that could be twelve hours later, as "at 7" could. */
+export interface OpenHours {
+  /** As written. */
   readonly text: string;
+  /** The morning is likely enough to be offered. Otherwise the person has to choose. */
+  readonly suggestsMorning: boolean;
+}
+
+export interface Hours {
+  /** As `09:00`; empty if it is not written. */
   readonly from: string;
   readonly to: string;
-  /** It could be twelve hours later, as "at 7" could. */
-  readonly isAmbiguous: boolean;
+  readonly open?: OpenHours | undefined;
 }
-const noHours: Hours = { text: '', from: '', to: '', isAmbiguous: false };
 
-const lead = String.raw`(?:\b(?:from|at|between|um|von|ab|de|a las) |[à@] ?)?`;
-const clock = String.raw`(?<![\d:/]|\d\.)\b(\d\d?)(?:[:.h](\d\d))?(?::\d\d)?(?: ?([ap]m|uhr|h|o['’]clock))?\b(?![:/]\d|\.\d)`;
-const beforeMonth = String.raw`(?<![:.h]\d\d|[a-z])\.? (?:jan|feb|m[aä]r|apr|ma[yi]|ju[nl]|aug|sep|o[ck]t|nov|de[cz])`;
-const range = new RegExp(
-  `${lead}${clock} ?(?:-|to|until|till|bis|à|a|(?<=between .*)and) ?${clock}(?!${beforeMonth})`,
-  'gi',
-);
-const single = new RegExp(`${lead}${clock}(?!${beforeMonth})`, 'gi');
-/** A number alone is not a time. */
-const isMarked = ([text]: RegExpExecArray): boolean => /^\D|\d[:.h]\d|\d ?(?:[ap]m|uhr|h|o)/i.test(text);
-
-/** Those that are most surely times come first. */
-export function hoursIn(line: string): RegExpExecArray[] {
-  const ranges = [...line.matchAll(range)];
-  return [...ranges.filter(isMarked), ...[...line.matchAll(single)].filter(isMarked), ...ranges.toReversed()];
+export interface HoursContext {
+  /** The hours as written. */
+  readonly text: string;
+  /** `always`: every time is of the 24-hour clock. `with-minutes`: 7:30 is, but not "at 7". */
+  readonly uses24Hours: 'always' | 'with-minutes' | 'unknown';
+  /** False if the end has a day of its own, so that neither time says anything about the other. */
+  readonly isOneDay: boolean;
+  /** The person's answer about open hours. */
+  readonly half: HalfDay | undefined;
 }
 
 const noon = 12 * 60;
-const isHalf = (suffix = ''): boolean => /^[ap]m$/i.test(suffix);
+const day = 2 * noon;
+/** By form: the first hour that suggests the morning. "At 9" is as often a dinner. */
+const morningFrom = { spoken: 10, other: 8 };
+/** Before this hour, even "3 Uhr" may be the afternoon. */
+const suffixedFrom = 6;
+
 const clockOf = (minutes: number): string => new Date(minutes * 60_000).toISOString().slice(11, 16);
 
-export function readHours(match: RegExpExecArray | undefined, half?: HalfDay): Hours {
-  if (match === undefined) return noHours;
-  const [text, hour = '', minute, suffix, lastHour, lastMinute, lastSuffix] = match;
-  const minutesOf = (hours: string, minutes = '0', unit = ''): number => {
-    if (Number(hours) > (isHalf(unit) ? 12 : 24) || Number(minutes) > 59)
-      throw new DateError(words.errors.noSuchTime(text));
-    const written = 60 * Number(hours) + Number(minutes);
-    return isHalf(unit) ? (written % noon) + (/p/i.test(unit) ? noon : 0) : written;
+/** The hour of the 24-hour clock; undefined if that part of the day has no such hour. */
+function hourIn(part: DayPart, hour: number): number | undefined {
+  if (hour > 12) return part === 'am' || part === 'morning' ? undefined : hour;
+  const later = (hour % 12) + 12;
+  const byPart: Record<DayPart, number | undefined> = {
+    am: hour % 12,
+    pm: later,
+    morning: hour,
+    midday: hour < 5 ? later : hour,
+    afternoon: hour < 10 || hour === 12 ? later : undefined,
+    evening: hour > 3 ? hour + 12 : undefined,
+    night: hour < 6 ? hour : hour + 12,
   };
-  const isOpen = (hours: string, unit?: string): boolean =>
-    /^(?:[1-9]|1[0-2])$/.test(hours) && !isHalf(unit) && !/\d ?(?:uhr|h)/i.test(text);
-  let from = minutesOf(hour, minute, suffix);
-  let to = lastHour === undefined ? undefined : minutesOf(lastHour, lastMinute, lastSuffix);
-  const isEndOpen = lastHour === undefined || isOpen(lastHour, lastSuffix);
-  // An end without am or pm is the next such time, and a start is the last one before its end.
-  if (to !== undefined && isEndOpen && to <= from && to + noon > from) to += noon;
-  if (
-    to !== undefined &&
-    isHalf(lastSuffix) &&
-    isOpen(hour, suffix) &&
-    (to - from + 2 * noon) % (2 * noon) > noon
-  )
-    from += noon;
-  const isAmbiguous = isOpen(hour, suffix) && isEndOpen && (to ?? from) < noon;
-  const shift = isAmbiguous && half === 'pm' ? noon : 0;
-  return { text, from: clockOf(from + shift), to: to === undefined ? '' : clockOf(to + shift), isAmbiguous };
+  return byPart[part];
+}
+
+/** Since midnight. */
+function minutesOf({ hour, minute = 0 }: WrittenTime, part: DayPart | undefined, text: string): number {
+  const whole = part === undefined ? hour : hourIn(part, hour);
+  if (whole === undefined || whole > 24 || minute > 59) throw new DateError(words.errors.noSuchTime(text));
+  return 60 * whole + minute;
+}
+
+/** Whether the time by itself could be in either half of the day. */
+const fitsBothHalves = ({ hour, form, dayPart }: WrittenTime): boolean =>
+  hour >= 1 && hour <= 12 && dayPart === undefined && form !== 'padded' && form !== 'named';
+
+function isOf24HourClock(
+  start: WrittenTime,
+  end: WrittenTime | undefined,
+  uses: HoursContext['uses24Hours'],
+): boolean {
+  if (uses === 'always') return true;
+  // The suffix of "7-9 Uhr" is for both.
+  const isSuffixed = start.form === 'suffixed' || end?.form === 'suffixed';
+  if (start.minute === undefined) return isSuffixed && start.hour >= suffixedFrom;
+  return start.form !== 'spoken' && (isSuffixed || uses === 'with-minutes');
+}
+
+export function hoursOf({ start, end, dayPart, lengthMinutes }: Parts, context: HoursContext): Hours {
+  if (start === undefined) return { from: '', to: '' };
+  const { text, uses24Hours, half } = context;
+  const part = start.form === 'named' ? undefined : (start.dayPart ?? dayPart);
+  let from = minutesOf(start, part, text);
+  let to = end && minutesOf(end, end.dayPart, text);
+  const isStartFree = fitsBothHalves(start) && part === undefined;
+  const isEndFree = end === undefined || fitsBothHalves(end);
+  const isSettled = isOf24HourClock(start, end, uses24Hours);
+
+  if (end && to !== undefined && context.isOneDay) {
+    // An end without a half of the day is the next such time, and a start is the last one before its end.
+    const isEndExact = uses24Hours === 'always' || (start.hour > 12 && end.form !== 'spoken');
+    if (isEndFree && !isEndExact && to <= from && to + noon > from) to += noon;
+    const hasEndHalf = end.dayPart !== undefined || (end.form === 'named' && !isSettled);
+    if (isStartFree && hasEndHalf && (to - from + day) % day > noon) from = (from + noon) % day;
+  }
+  const isOpen = isStartFree && isEndFree && !isSettled && (to ?? from) < noon;
+  const shift = isOpen && half === 'pm' ? noon : 0;
+  if (lengthMinutes !== undefined) to ??= from + lengthMinutes;
+  const suggestsMorning =
+    from >= 60 * morningFrom[start.form === 'spoken' && end === undefined ? 'spoken' : 'other'];
+  // "24 April at midnight" may be the night before that day, or the one after it.
+  if (from >= day) throw new DateError(words.errors.midnight(text));
+  return {
+    from: clockOf(from + shift),
+    to: to === undefined ? '' : clockOf(to + shift),
+    open: isOpen ? { text, suggestsMorning } : undefined,
+  };
 }

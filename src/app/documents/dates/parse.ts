@@ -1,192 +1,84 @@
-/**
- * Reads typed dates, one a line, with chrono. Words that it does not understand become the label,
- * which the dialog points out. A date that contradicts itself is refused.
- */
-import { casual as german } from 'chrono-node/de';
-import { casual as american, GB as british, type ParsedResult } from 'chrono-node/en';
-import { casual as spanish } from 'chrono-node/es';
-import { casual as french } from 'chrono-node/fr';
-import { Temporal } from 'temporal-polyfill';
-import { monthNames, type Dated } from '../../../base/time-span.ts';
-import { hoursIn, readHours, type HalfDay, type Hours } from './hours.ts';
-import { DateError, datesMax, spanOver } from './series.ts';
+/** Reads typed or pasted lines as dates, or one line into the form (SPEC.md). */
+import type { Dated } from '../../../base/time-span.ts';
+import { dayText } from '../../../ui/wall-dates.ts';
+import type { DateOrder } from './calendar-days.ts';
+import { namesDate } from './grammar/names-date.ts';
+import type { Parts } from './grammar/parts.ts';
+import { placeOf, scan, type Scan } from './grammar/scan.ts';
+import type { HalfDay, OpenHours } from './hours.ts';
+import { phraseOf, spansOf, type Phrase, type Setting } from './phrase.ts';
+import { DateError, datesMax, type Series } from './series.ts';
 import { words } from './words.ts';
-import { weekdayName } from '../../../ui/wall-dates.ts';
+import { ZoneError } from './written-zone.ts';
 
-/** Which of the two numbers in `3/4` is the day. */
-export type DateOrder = 'day-first' | 'month-first';
-
-const lineLengthMax = 400;
-const numericDate = /\b\d{4}[-/.]\d\d?[-/.]\d\d?\b|\b\d\d?-\d\d?-\d{4}|\b\d\d?\.\d\d?\.\d*/g;
-/** chrono reads the first range of "3 April 9-12 and 14-17" as days. */
-const twoRanges = /- ?\d[\d:.]*(?: ?[ap]m)? (?:and|und|et|y|&) \d[\d:.]*(?: ?[ap]m)? ?- ?\d/i;
-
-export const normalised = (line: string): string =>
-  line
-    .slice(0, lineLengthMax)
-    .normalize('NFKC')
-    .replace(/[٠-٩۰-۹]/g, digit => String(digit.charCodeAt(0) % 16))
-    .replace(/[–—−]/g, '-')
-    .replace(/\s+/g, ' ')
-    // "18. 3. 2027", and "18. 3." without a year.
-    .replace(/(?<![\d.:])(\d\d?\.) ?((?:0?[1-9]|1[0-2])\.)(?: ?(?=\d{4}\b)|(?!\d))/g, '$1$2')
-    .replace(/(?<=\d ?)([ap])\. ?m\b\.?/gi, '$1m')
-    .replace(/(?<=\d) (?:in the (?:afternoon|evening))/gi, 'pm')
-    .replace(/(?<=\d) in the morning/gi, 'am')
-    .replace(/\b(?:12 )?(?:noon|midday)\b/gi, '12pm')
-    .replace(/\b(?:12 )?midnight\b/gi, '12am')
-    .replace(/(?<=\d)T(?=\d)/, ' ');
-
-export const tidy = (rest: string): string =>
-  rest.replace(/\s+/g, ' ').replace(/^[ ,.:;·-]+|[ ,.:;·-]+$/g, '');
-
-/**
- * Numbers that chrono takes into a date with a named month: it reads
- * "3 April 12 people" as the year 2012. Each pattern matches only that number, in the text of a date.
- */
-const strayNumbers = [
-  /(?<=\d\D*\p{L}{3}[.,]* (?:- )?)(?<!(?:-|\b(?:to|until|till|through)) ?\p{L}*\.? (?<!\d \p{L}+ - ))(?:\d{1,3}|[3-8]\d{3})(?=\W*$)/u,
-  /(?<=\p{L}{3}\.? \d\d?(?:st|nd|rd|th)?,? )(?:\d{1,3}|[3-8]\d{3})(?=[\W\d]*$)(?!\d)/u,
-];
-const month = `\\b(?:${monthNames.map(name => `${name}|${name.slice(0, 3)}`).join('|')}|sept)\\.?`;
-/** chrono takes the 30 of "April 30 - May 2" for a year. */
-const monthFirstRange = new RegExp(String.raw`(${month}) (\d\d?) ?(?:-|to) ?(${month}) (\d\d?)\b`, 'i');
-/** A number beside a date that is whole without it. chrono would take it for a day or an hour. */
-const besideWholeDate = [
-  new RegExp(String.raw`(?<![\d/.:-]|${month} )\d\d?(?=,? \d\d?(?:\.|st|nd|rd|th|er)? \p{L})`, 'iu'),
-  /(?<=\p{L} )\d\d?(?= (?!until|till|through)\p{L}{3,} \d\d?,? \d{4})/u,
-  /(?<=\d.*[ /.]\d{4},? |\d{4}-\d+-\d+,? |\d\/\d\d?,? )\d{1,3}(?= |$)/,
-];
-/** Hides digits from chrono as full-width ones, which `normalize` turns back. */
-const hideDigits = (digits: string): string =>
-  digits.replace(/\d/g, digit => String.fromCharCode(0xff10 + Number(digit)));
-
-/** A number or range right after the name may belong to it, as in "Court 1 - 3 April" or "Room 12 April 3". */
-function doubtfulNumberIn(line: string, label: string): string | undefined {
-  const doubtful =
-    /(\p{L}+) (\d\d? ?- ?\d\d?(?= )|\d\d?(?= \p{L}{3,} \d\d?(?: |,|$)(?!-|to\b|uhr|[ap]m)))/giu;
-  const parts = label.split(' ');
-  return [...normalised(line).matchAll(doubtful)].find(
-    ([text, word = '']) => parts.includes(word) && !label.includes(text),
-  )?.[2];
+/** A date such as `3/4`, which could be two days. */
+export interface OpenOrder {
+  readonly text: string;
+  readonly numbers: readonly [number, number];
 }
 
-export interface Days {
-  readonly first: Temporal.PlainDate;
-  readonly last: Temporal.PlainDate;
-  /** The text around them. */
-  readonly rest: string;
-  /** Monday is 1. */
-  readonly weekday: number | undefined;
-}
-
-/** Without a year: the next such day, today included. `unit`: with `month`, a month alone is all its days. */
-export function daysIn(
-  written: string,
-  order: DateOrder,
-  today: string,
-  unit: 'day' | 'month' = 'day',
-): Days | undefined {
-  const isDotted = /\b\d\d?\.\d\d?\./.test(written);
-  const text = besideWholeDate.reduce(
-    (left, pattern) => left.replace(pattern, hideDigits),
-    written.replace(/\b(\d\d?)\.(\d\d?)\.(?!\d)/g, '$1/$2').replace(monthFirstRange, '$2 $1 - $4 $3'),
+const swappablesOf = ({ days = [], lastDay = {} }: Parts): OpenOrder[] =>
+  [...days, lastDay].flatMap(({ swappable: text, day = 0, month = 0 }) =>
+    text === undefined ? [] : { text, numbers: [day, month] as const },
   );
-  const now = new Date(`${today}T00:00`);
-  const parsers = [order === 'day-first' || isDotted ? british : american, german, french, spanish];
-  let best: ParsedResult | undefined;
-  for (const parser of /\p{L}/u.test(text) ? parsers : parsers.slice(0, 1)) {
-    const found = parser
-      .parse(text, now, { forwardDate: true })
-      .find(({ start }) => start.isCertain(unit) && !start.isCertain('hour'));
-    if (tidy(found?.text ?? '').length > tidy(best?.text ?? '').length) best = found;
-    if (tidy(best?.text ?? '') === tidy(text)) break;
-  }
-  if (best === undefined) return undefined;
-  const dateText = best.text;
-  const stray = strayNumbers.find(pattern => pattern.test(dateText));
-  // "3 Apr 27", if that is this year or the next.
-  const endsWithYear =
-    tidy(text).endsWith(tidy(dateText)) &&
-    [0, 1].some(ahead => tidy(dateText).endsWith(` ${String((now.getFullYear() + ahead) % 100)}`));
-  if (stray !== undefined && !endsWithYear)
-    return daysIn(text.replace(dateText, dateText.replace(stray, hideDigits)), order, today, unit);
-  const { start, end } = best;
-  const dayOf = (parts: typeof start) =>
-    Temporal.PlainDate.from({
-      year: parts.get('year') ?? 0,
-      month: parts.get('month') ?? 1,
-      day: parts.get('day') ?? 1,
-    });
-  const first = dayOf(start);
-  return {
-    first,
-    last: start.isCertain('day') ? dayOf(end ?? start) : first.with({ day: first.daysInMonth }),
-    // A zone after the date is not applied, so it is among the words that were not understood.
-    rest: text
-      .replace(
-        start.isCertain('timezoneOffset')
-          ? best.text.replace(/ \(?(?:[a-z]{2,4}|(?:gmt|utc)?[+-][\d:]+)\)? *$/i, '')
-          : best.text,
-        ' ',
-      )
-      .normalize('NFKC'),
-    weekday: start.isCertain('weekday') ? (((start.get('weekday') ?? 0) + 6) % 7) + 1 : undefined,
-  };
+
+/** The order that one of the dates settles, as `25/4` does; otherwise the first that could be two days. */
+export function orderAmong(all: readonly Parts[]): DateOrder | OpenOrder {
+  const written = all.flatMap(swappablesOf);
+  if (written.some(({ numbers: [first] }) => first > 12)) return 'day-first';
+  if (written.some(({ numbers: [, second] }) => second > 12)) return 'month-first';
+  return written.find(({ numbers: [first, second] }) => first !== second) ?? 'day-first';
 }
 
-/** The hours are the first candidate whose removal leaves a day. */
-function split(written: string, order: DateOrder, today: string) {
-  const line = normalised(written);
-  const candidates = hoursIn(line.replace(numericDate, date => '#'.repeat(date.length)));
-  const without = (text: string, match: RegExpExecArray | undefined): string =>
-    match
-      ? text.slice(0, match.index) + ' '.repeat(match[0].length) + text.slice(match.index + match[0].length)
-      : text;
-  const [start, end] = candidates;
-  // "3 April 18:00 - 4 April 12:00"
-  if (start && end && start[4] === undefined && end[4] === undefined) {
-    const days = daysIn(tidy(without(without(line, start), end)), order, today);
-    if (days && !days.first.equals(days.last)) return { days, start, end };
+/** Undefined in place of a `DateError`. */
+function attempt<Result>(run: () => Result): Result | undefined {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof DateError) return undefined;
+    throw error;
   }
-  for (const match of [...candidates, undefined]) {
-    const days = daysIn(without(line, match).replace(/ +/g, ' '), order, today);
-    if (days !== undefined) return { days, start: match, end: undefined };
-  }
-  return undefined;
 }
 
-/** Whether at least half of the first lines have a date. */
-export function areDates(lines: readonly string[], today = '2000-01-01'): boolean {
-  const sample = lines.slice(0, 20);
-  return (
-    sample.length > 0 && 2 * sample.filter(line => split(line, 'day-first', today)).length >= sample.length
+/** As `orderAmong`. The words of a line settle it too: a weekday, or a language that has one order. */
+export function orderIn(lines: readonly string[], today: string): DateOrder | OpenOrder {
+  const scans = lines.slice(0, datesMax).flatMap(line => (/[/-]/.test(line) ? scan(line) : []));
+  const order = orderAmong(scans.map(({ parts }) => parts));
+  if (typeof order === 'string') return order;
+  const open = scans.filter(({ parts }) => swappablesOf(parts).length > 0);
+  const fitting = (['day-first', 'month-first'] as const).filter(one =>
+    open.every(found => attempt(() => phraseOf(found, { today, order: one }))),
   );
-}
-
-/** The order that the list itself settles, as `25/4` does; otherwise the first date that could mean two days. */
-export function orderIn(
-  lines: readonly string[],
-): DateOrder | { readonly text: string; readonly numbers: readonly [number, number] } {
-  const written = lines.flatMap(line => {
-    const [text, a, b] =
-      /(?<![\d/-])(\d\d?)(?:\/|-(?=\d\d?-\d{4}))(\d\d?)(?:[/-]\d{2,4})?\b/.exec(normalised(line)) ?? [];
-    return text === undefined ? [] : [{ text, numbers: [Number(a), Number(b)] as const }];
-  });
-  if (written.some(({ numbers: [a] }) => a > 12)) return 'day-first';
-  if (written.some(({ numbers: [, b] }) => b > 12)) return 'month-first';
-  return written.find(({ numbers: [a, b] }) => a !== b) ?? 'day-first';
+  if (fitting.length === 1) return fitting[0] ?? order;
+  return open.every(({ mayBeEnglish }) => !mayBeEnglish) ? 'day-first' : order;
 }
 
 export interface Reading {
   readonly dates: readonly Dated[];
   /** Sentences about what was skipped or not understood. */
   readonly remarks: readonly string[];
-  /** The earliest hours that could be in either half of the day. */
-  readonly ambiguous?: Hours | undefined;
+  /** Hours that could be in either half of the day. Those that suggest neither come first. */
+  readonly ambiguous?: OpenHours | undefined;
 }
 
-/** Skips and names a line that cannot be read. Throws if that leaves none. */
+/** Numbers directly after the name may belong to it, as in "Court 1 - 3 April" and "Ages 12-14 3 April". */
+function doubtfulNumbers({ chosen, line }: Scan): string[] {
+  return chosen.flatMap(({ from, end, parts, isWeak }) => {
+    const hasTwoDays = parts.days && (parts.days.length > 1 || parts.lastDay) && line.sign('-,', from + 1);
+    const isDoubtful = line.isName(from - 1) && line.digits(from) !== undefined && (hasTwoDays ?? isWeak);
+    return isDoubtful ? line.slice(from, hasTwoDays ? from + 3 : end) : [];
+  });
+}
+
+/** "3-5 July 10-12" is read as one date, but may mean those hours on each day. */
+const mayMeanEachDay = (found: Scan, { runs, repeat, minutes, to }: Phrase): boolean =>
+  repeat === undefined &&
+  minutes === 0 &&
+  to !== '' &&
+  runs.some(([first, last]) => first !== last) &&
+  placeOf(found, 'end')?.parts.lastDay === undefined;
+
+/** Skips and names a line that is not understood whole. Throws if that leaves none. */
 export function parseDates(
   lines: readonly string[],
   order: DateOrder,
@@ -195,56 +87,103 @@ export function parseDates(
   half?: HalfDay,
 ): Reading {
   if (lines.length > datesMax) throw new DateError(words.errors.tooMany(datesMax));
-  let ambiguous: Hours | undefined;
+  const open: OpenHours[] = [];
   const doubtful = new Set<string>();
-  const read = (line: string): Dated => {
-    if (/T[\d:.]+(?:Z\b|[+-]\d\d:?\d\d)/.test(line)) return withOffset(line, zone);
-    if (twoRanges.test(normalised(line))) throw new DateError(words.errors.twoRanges(line));
-    const { days, start, end } = split(line, order, today) ?? {};
-    if (days === undefined) throw new DateError(words.errors.noSuchDate(line));
-    const { first, last, rest, weekday = first.dayOfWeek } = days;
-    if (weekday !== first.dayOfWeek)
-      throw new DateError(words.errors.otherWeekday(line, weekdayName(first.dayOfWeek)));
-    const number = doubtfulNumberIn(line, tidy(rest));
-    if (number !== undefined) doubtful.add(number);
-    const hours = readHours(start, half);
-    if (hours.isAmbiguous && hours.from < (ambiguous?.from ?? '24')) ambiguous = hours;
-    return {
-      ...spanOver(first, last, { from: hours.from, to: end ? readHours(end).from : hours.to, zone }),
-      label: tidy(rest),
-    };
+  const notes = new Set<string>();
+  const read = (line: string): Dated[] => {
+    const found = scan(line);
+    if (!namesDate(found)) throw new DateError(words.errors.noSuchDate(line));
+    const phrase = phraseOf(found, { today, order, half });
+    if (phrase.unread.length > 0) throw new DateError(words.errors.unread(line, phrase.unread));
+    if (phrase.runs.some(([, last]) => last === '')) throw new DateError(words.errors.endless(line));
+    const spans = spansOf(found, phrase, zone);
+    if (phrase.open) open.push(phrase.open);
+    for (const number of doubtfulNumbers(found)) doubtful.add(number);
+    if (mayMeanEachDay(found, phrase)) notes.add(words.oneLongDate);
+    return spans.map(span => ({ ...span, label: phrase.label }));
   };
   const problems: string[] = [];
-  const dates = lines.flatMap(line => {
+  const dates: Dated[] = [];
+  for (const line of lines) {
     try {
-      return read(line);
+      dates.push(...read(line));
     } catch (error) {
       if (!(error instanceof DateError)) throw error;
       problems.push(error.message);
-      return [];
     }
-  });
+    if (dates.length > datesMax) throw new DateError(words.errors.tooMany(datesMax));
+  }
   if (dates.length === 0) throw new DateError(problems[0]);
   const labels = [...new Set(dates.flatMap(({ label }) => label || []))];
   return {
     dates,
-    ambiguous,
+    ambiguous: open.find(({ suggestsMorning }) => !suggestsMorning) ?? open[0],
     remarks: [
       ...(labels.length > 0 ? [words.asName(labels)] : []),
       ...(doubtful.size > 0 ? [words.asDate([...doubtful])] : []),
+      ...notes,
       ...problems.map(words.leftOut),
     ],
   };
 }
 
-/** A timestamp such as `2027-04-03T10:00+02:00` names its instant, whatever zone is chosen. */
-function withOffset(line: string, zone: string): Dated {
-  const [text = line] = /\d{4}-\S+/.exec(line) ?? [];
+/** What a line fills the form with. */
+export interface Sentence {
+  readonly form: Series & { readonly label: string; readonly endDay: string };
+  readonly repeats: boolean;
+  /** Sentences about what the form lacks. They are shown even while it is incomplete. */
+  readonly remarks: readonly string[];
+  readonly ambiguous: OpenHours | undefined;
+}
+
+/** The zone that a line names, if the form cannot apply it. */
+function unreadZone(found: Scan, phrase: Phrase, zone: string): string[] {
+  const runs = phrase.runs.slice(0, 1).map(([first, last]) => [first, phrase.repeat ? first : last] as const);
+  const probe = { ...phrase, runs, repeat: undefined, minutes: 0 };
   try {
-    const start = Temporal.Instant.from(text);
-    const [startMs, endMs] = [start.epochMilliseconds, start.add({ hours: 1 }).epochMilliseconds];
-    return { startMs, endMs, zone, isAllDay: false, label: tidy(line.replace(text, '')) };
-  } catch (cause) {
-    throw new DateError(words.errors.noSuchDate(text), { cause });
+    const [written] = spansOf(found, probe, zone);
+    const [chosen] = spansOf({ ...found, parts: {} }, probe, found.parts.zone ?? zone);
+    const mark = found.parts.start?.zone ?? found.parts.end?.zone ?? '';
+    return written?.startMs === chosen?.startMs ? [] : [mark];
+  } catch (error) {
+    if (!(error instanceof DateError)) throw error;
+    // The form reports any other fault itself.
+    return error instanceof ZoneError ? [error.written] : [];
   }
+}
+
+/**
+ * The form for a series, and for a line that is understood only in part. Undefined for any other line:
+ * `parseDates` reads it, or says what is wrong with it.
+ */
+export function parseSentence(
+  line: string,
+  setting: Setting & { readonly zone: string },
+): Sentence | undefined {
+  const found = scan(line);
+  const phrase = namesDate(found) ? attempt(() => phraseOf(found, setting)) : undefined;
+  const [run, ...moreRuns] = phrase?.runs ?? [];
+  if (phrase === undefined || run === undefined) return undefined;
+  const { label, repeat, weekdays, from, to, minutes } = phrase;
+  const isLong = mayMeanEachDay(found, phrase);
+  const isWhole =
+    phrase.unread.length === 0 && attempt(() => spansOf(found, phrase, setting.zone)) !== undefined;
+  if (isWhole && (moreRuns.length > 0 || (repeat === undefined && minutes === 0 && !isLong)))
+    return undefined;
+  // The form has no list of days.
+  const unread = [
+    ...phrase.unread,
+    ...unreadZone(found, phrase, setting.zone),
+    ...moreRuns.map(([day]) => dayText(day)),
+  ];
+  const [firstDay, lastDay] = run;
+  const days = repeat
+    ? { repeat, lastDay, endDay: '' }
+    : { lastDay: '', endDay: lastDay === firstDay ? '' : lastDay };
+  return {
+    form: { label, firstDay, ...days, weekdays, from, to, minutes, zone: found.parts.zone ?? setting.zone },
+    repeats: repeat !== undefined,
+    remarks: [...(unread.length > 0 ? [words.unread(unread)] : []), ...(isLong ? [words.oneLongDate] : [])],
+    ambiguous: phrase.open,
+  };
 }

@@ -1,6 +1,7 @@
 /** Turns wall-clock times into instants. All arithmetic is Temporal's, so clock changes are handled there. */
 import { Temporal } from 'temporal-polyfill';
 import type { TimeSpan } from '../../../base/time-span.ts';
+import { columnOfWeekday } from '../../../ui/wall-dates.ts';
 import { words } from './words.ts';
 
 /** Input that names no dates. The message is for the person who wrote it. */
@@ -46,7 +47,7 @@ export function expandSeries(series: Series): TimeSpan[] {
   if (Temporal.PlainDate.compare(first, last) > 0) throw new DateError(words.errors.backwards);
   const spans: TimeSpan[] = [];
   const { repeat, weekdays } = series;
-  /** Of the week of the first date. */
+  /** Of the week of the first date. A series counts weeks from Monday in every locale, so all get the same dates. */
   let monday: Temporal.PlainDate | undefined;
   for (let day = first; Temporal.PlainDate.compare(day, last) <= 0; day = day.add({ days: 1 })) {
     if (repeat !== 'monthly' && weekdays.length > 0 && !weekdays.includes(day.dayOfWeek)) continue;
@@ -120,8 +121,12 @@ export function movedAlike(span: TimeSpan, before: TimeSpan, after: TimeSpan): T
 
 export const todayIn = (zone: string): string => Temporal.Now.plainDateISO(zone).toString();
 
-/** The seven days, from Monday, of the week that is `weeks` after that of `date`. */
+/** The seven days, in the locale's order, of the week that is `weeks` after that of `date`. */
 export function weekOf(date: string, weeks = 0): string[] {
   const day = Temporal.PlainDate.from(date).add({ weeks });
-  return [1, 2, 3, 4, 5, 6, 7].map(weekday => day.add({ days: weekday - day.dayOfWeek }).toString());
+  const first = day.subtract({ days: columnOfWeekday(day.dayOfWeek) });
+  return [0, 1, 2, 3, 4, 5, 6].map(days => first.add({ days }).toString());
 }
+
+/** Monday is 1. */
+export const weekdayOf = (date: string): number => Temporal.PlainDate.from(date).dayOfWeek;

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { datedTitle, wallTime } from '../../../base/time-span.ts';
-import { parseDates } from './parse.ts';
-import { parseSeries } from './sentence.ts';
+import { parseDates, parseSentence } from './parse.ts';
 import { expandSeries } from './series.ts';
 
 const [zone, today] = ['Europe/Berlin', '2027-02-10'];
 const read = (...lines: string[]) => parseDates(lines, 'day-first', zone, today);
+const sentenceOf = (line: string) => parseSentence(line, { today, zone, order: 'day-first', half: 'pm' });
 
 test.each([
   ['3 Apr 27 18:00', '18:00–19:00'],
@@ -44,14 +44,17 @@ test.each([
 });
 
 test('what is not understood is named, and an early hour is asked about', () => {
-  const { dates, remarks, ambiguous } = read('3 April at 7 EST', 'Sat 4 April 2027', 'whenever');
+  const { dates, remarks, ambiguous } = read(
+    '3 April at 7',
+    '3 April 9:00 EST',
+    'Sat 4 April 2027',
+    'whenever',
+  );
   expect([dates.length, ambiguous?.text]).toEqual([1, 'at 7']);
   expect(remarks.join()).toMatch(/EST.*falls on a Sunday.*whenever/);
-  expect(parseSeries('Every Friday 7-9 until May except holidays', today, 'pm')).toMatchObject({
-    from: '19:00',
-    to: '21:00',
-    lastDay: '2027-05-31',
-    ignored: 'except holidays',
+  expect(sentenceOf('Every Friday 7-9 until May except holidays')).toMatchObject({
+    form: { from: '19:00', to: '21:00', lastDay: '2027-05-31' },
+    remarks: [expect.stringContaining('“except holidays”')],
   });
 });
 
@@ -64,14 +67,20 @@ test.each([
   ['The last Friday of the month until March', '02-26 03-26'],
   ['Every last Friday from 1 March until April', '03-26 04-30'],
 ])('“%s” is %s', (sentence, days) => {
-  const series = parseSeries(sentence, today)!;
-  const found = expandSeries({ ...series, zone }).map(({ startMs }) => wallTime(startMs, zone).date.slice(5));
-  expect([found.join(' '), series.ignored]).toEqual([days, '']);
+  const { form, remarks } = sentenceOf(sentence)!;
+  const found = expandSeries(form).map(({ startMs }) => wallTime(startMs, zone).date.slice(5));
+  expect([found.join(' '), remarks]).toEqual([days, []]);
 });
 
-test.each(['3 April 9-12 and 14-17', '3 April 9:30–12 & 2pm–5pm'])('“%s” is refused as two times', line => {
-  expect(() => parseDates([line], 'day-first', 'UTC', '2027-01-01')).toThrow('two times');
-});
+test.each(['3 April 9-12 and 14-17', '3 April 9:30–12 & 2pm–5pm'])(
+  '[DATE4] the other time in “%s” is named',
+  line => {
+    expect(() => parseDates([line], 'day-first', 'UTC', '2027-01-01')).toThrow(
+      /not understood: “(and 14-17|9:30–12 &)”/,
+    );
+    expect(sentenceOf(line)?.form).toMatchObject({ label: '', firstDay: '2027-04-03' });
+  },
+);
 
 test.each([
   ['Court 2 3 April', 'Court 2'],
@@ -82,15 +91,11 @@ test.each([
   ['Court 2 Sat 3 April', 'Court 2'],
   ['Court 2 April 3, 2027', 'Court 2'],
   ['3 April 28 people', '28 people'],
-  ['3/4 12 people', '12 people'],
-  ['3 April 12 people', '12 people'],
   ['3 April, 40 seats', '40 seats'],
   ['3 April 100 seats', '100 seats'],
   ['3 April 5000 m', '5000 m'],
   ['3. April 30 Plätze', '30 Plätze'],
-  ['April 3 12 people', '12 people'],
   ['April 3, 40 seats', '40 seats'],
-  ['3 April 2027 12 people', '12 people'],
 ])('the number in “%s” stays in the name', (line, label) => {
   expect(read(line, `${line} 18:00-19:00`).dates.map(datedTitle)).toEqual([
     `${label}, Sat 3 Apr 2027`,
@@ -98,12 +103,26 @@ test.each([
   ]);
 });
 
-test.each(['Court 1 - 3 April', 'Ages 12-14 3 April', 'Room 12 April 3'])(
-  'the doubtful number in “%s” is pointed out',
+test.each(['3/4 12 people', '3 April 12 people', 'April 3 12 people', '3 April 2027 12 people'])(
+  '[DATE4] the number in “%s” may be an hour, unless the line has a time',
   line => {
-    expect(read(line).remarks.join()).toContain('Read as part of the date or time');
+    expect(sentenceOf(line)).toMatchObject({
+      form: { label: '', firstDay: '2027-04-03' },
+      remarks: [expect.stringContaining('“12 people”')],
+    });
+    expect(read(`${line} 18:00-19:00`).dates.map(datedTitle)).toEqual([
+      '12 people, Sat 3 Apr 2027, 18:00–19:00 (Berlin)',
+    ]);
   },
 );
+
+test('[DATE4] a number that is left over opens the form', () => {
+  expect(sentenceOf('Room 12 April 3')?.remarks).toEqual([expect.stringContaining('“3”')]);
+});
+
+test.each(['Court 1 - 3 April', 'Ages 12-14 3 April'])('the doubtful number in “%s” is pointed out', line => {
+  expect(read(line).remarks.join()).toContain('Read as part of the date or time');
+});
 
 test.each(['Apr 30 - May 2, 2027', 'April 30 to May 2'])('the 30 in “%s” is no year', line => {
   expect(read(line).dates.map(datedTitle)).toEqual(['Fri 30 Apr 2027 to Sun 2 May 2027']);

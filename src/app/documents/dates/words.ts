@@ -49,7 +49,14 @@ export const words = {
       title,
       other,
     }),
-  ignored: (text: string): string => t('dates.ignored', 'Not understood, and ignored: “{text}”.', { text }),
+  unread: (texts: readonly string[]): string =>
+    t('dates.unread', 'Not understood: {texts}. Complete the form where it matters.', {
+      texts: examples(texts),
+    }),
+  oneLongDate: t(
+    'dates.oneLongDate',
+    'This is one date over several days. For these times on each day, use Repeat.',
+  ),
   leftOut: (why: string): string => t('dates.leftOut', 'Left out: {why}', { why }),
   cut: (names: readonly string[]): string =>
     t('dates.cut', 'Added for one year: {names}. Choose a last day for more.', { names: examples(names) }),
@@ -136,8 +143,23 @@ export const words = {
     noSuchTime: (text: string): string =>
       t('dates.errors.noSuchTime', '“{text}” isn’t a time of day.', { text }),
     chooseOrder: t('dates.errors.chooseOrder', 'Choose one of the two to see the dates.'),
-    twoRanges: (line: string): string =>
-      t('dates.errors.twoRanges', '“{line}” has two times. Add each one by itself.', { line }),
+    unread: (line: string, texts: readonly string[]): string =>
+      t('dates.errors.unread', 'In “{line}”, this was not understood: {texts}.', {
+        line,
+        texts: examples(texts),
+      }),
+    endless: (line: string): string =>
+      t('dates.errors.endless', '“{line}” repeats, but has no last day.', { line }),
+    midnight: (text: string): string =>
+      t(
+        'dates.errors.midnight',
+        '“{text}” could be in two different nights. Write 00:00, and the day that begins then.',
+        { text },
+      ),
+    otherZone: (text: string): string =>
+      t('dates.errors.otherZone', '“{text}” isn’t the chosen time zone. Choose that zone, or leave it out.', {
+        text,
+      }),
     notCalendar: t('dates.errors.notCalendar', 'This isn’t a calendar file (.ics), or it’s damaged.'),
     tooLarge: t('dates.errors.tooLarge', 'This file is larger than 5 MB. Export a shorter period.'),
     noEvents: t('dates.errors.noEvents', 'This calendar file has no events in this period.'),

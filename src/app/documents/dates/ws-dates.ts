@@ -9,11 +9,18 @@ import { showModal } from '../../../ui/back.ts';
 import { base } from '../../../ui/base.styles.ts';
 import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { formStyles } from '../../../ui/form.styles.ts';
-import { viewerZone, type Dated, identityOf, overlapsAmong, wallTime } from '../../../base/time-span.ts';
-import { areDates, orderIn, parseDates, type Reading, type DateOrder } from './parse.ts';
-import { DateError, todayIn, weekOf, repeats as allRepeats } from './series.ts';
+import {
+  cityOf,
+  viewerZone,
+  type Dated,
+  identityOf,
+  overlapsAmong,
+  wallTime,
+} from '../../../base/time-span.ts';
+import type { DateOrder } from './calendar-days.ts';
+import { orderIn, parseDates, parseSentence, type OpenOrder, type Reading, type Sentence } from './parse.ts';
+import { DateError, todayIn, weekdayOf, weekOf, repeats as allRepeats } from './series.ts';
 import { words } from './words.ts';
-import { parseSeries, type Sentence } from './sentence.ts';
 import type { HalfDay } from './hours.ts';
 import { localTitle } from './local-dates.ts';
 import { keyed } from 'lit/directives/keyed.js';
@@ -21,7 +28,7 @@ import './ws-month.ts';
 import { listOf, formatDate } from '../../../ui/format.ts';
 import { datesOf, type Form } from './form-dates.ts';
 import { styles } from './ws-dates.styles.ts';
-import { dayText, weekdayName } from '../../../ui/wall-dates.ts';
+import { columnOfWeekday, dayText, weekdayName } from '../../../ui/wall-dates.ts';
 import { quoted } from '../../../ui/quote-words.ts';
 
 /** With neither, the dialog begins with an empty form. */
@@ -42,12 +49,10 @@ export interface DatesRequest extends DatesInput {
   readonly refusal?: (count: number, places: number) => string | undefined;
   readonly warning?: (count: number, places: number) => string | undefined;
 }
-/** `text`: the lines are no dates, or the person wants them as they are. Undefined: cancelled. */
+/** `text`: the person wants the lines as they are. Undefined: cancelled. */
 export type DatesAnswer = { readonly dates: readonly Dated[]; readonly places: number } | 'text' | undefined;
 
 const dayMs = 86_400_000;
-/** An ambiguous time before this one has no likelier half of the day. */
-const morningFrom = '08:00';
 const fileBytesMax = 5_000_000;
 
 @customElement('ws-dates')
@@ -71,7 +76,7 @@ class WsDates extends LitElement {
   /** The person's answer about a date such as 3/4. */
   @state() order: DateOrder | undefined;
   /** That date. */
-  ambiguous: Exclude<ReturnType<typeof orderIn>, string> | undefined;
+  ambiguous: OpenOrder | undefined;
   @query('dialog') private dialog!: HTMLDialogElement;
   @query('[type=file]') private fileInput!: HTMLInputElement;
   #answer: DatesAnswer;
@@ -89,20 +94,48 @@ class WsDates extends LitElement {
       this.#reading = this.source?.(this.form) ?? {
         dates: datesOf(this.form, {
           repeats: this.repeats,
-          picked: this.request.hasMonth ? this.picked : undefined,
+          picked: this.#tapsDays ? this.picked : undefined,
           joinsDays: this.joinsDays,
           hasNames: this.request.places !== undefined,
         }),
-        remarks: [
-          ...(this.sentence?.ignored ? [words.ignored(this.sentence.ignored)] : []),
-          ...(this.form.to > '00:00' && this.form.to <= this.form.from ? [words.overnight] : []),
-        ],
+        remarks:
+          this.form.to > '00:00' && this.form.to <= this.form.from && this.form.endDay === ''
+            ? [words.overnight]
+            : [],
         ambiguous: this.sentence?.ambiguous,
       };
     } catch (error) {
       if (!(error instanceof DateError)) throw error;
       this.#reading = error.message;
     }
+  }
+
+  /** The days of a sentence are in the form's fields, also in a poll. */
+  get #tapsDays(): boolean {
+    return this.request.hasMonth === true && this.sentence === undefined;
+  }
+
+  #sentenceOfLines(): Sentence | undefined {
+    const [line, ...more] = this.request.lines ?? [];
+    const {
+      order = 'day-first',
+      half,
+      form: { zone },
+    } = this;
+    return line === undefined || more.length > 0
+      ? undefined
+      : parseSentence(line, { today: todayIn(zone), zone, order, half });
+  }
+
+  /** Fills in the form from the request's one line, or else makes its lines the source of the dates. */
+  readLines(): void {
+    const { lines = [] } = this.request;
+    this.sentence = this.#sentenceOfLines();
+    this.form = { ...this.form, ...this.sentence?.form };
+    this.repeats = this.sentence?.repeats ?? false;
+    this.source = this.sentence
+      ? undefined
+      : ({ zone }) => parseDates(lines, this.order ?? 'day-first', zone, todayIn(zone), this.half);
   }
 
   #names(): TemplateResult {
@@ -119,8 +152,9 @@ class WsDates extends LitElement {
   /** What would be added, and what there is to say about it. */
   #result(): Reading | string {
     const reading = this.#reading;
+    if (this.ambiguous !== undefined && this.order === undefined) return words.errors.chooseOrder;
     if (typeof reading === 'string') return reading;
-    if (this.half === undefined && (reading.ambiguous?.from ?? morningFrom) < morningFrom)
+    if (this.half === undefined && reading.ambiguous?.suggestsMorning === false)
       return words.errors.chooseOrder;
     const wanted = reading.dates.filter(
       one => this.skipped.length === 0 || !this.skipped.includes(dayOf(one)),
@@ -165,7 +199,7 @@ class WsDates extends LitElement {
     const day = change.firstDay ?? '';
     // The weekday follows the first day until the person names one. A monthly one always follows.
     const isMonthly = this.form.repeat?.endsWith('weekday') === true && weekdays.length === 1;
-    const isNamed = this.#hasTickedWeekday || this.sentence !== undefined;
+    const isNamed = this.#hasTickedWeekday || this.sentence?.repeats === true;
     const follows = day.length === 10 && day !== firstDay && (isMonthly || !isNamed);
     this.form = { ...this.form, ...(follows && { weekdays: [weekdayOf(day)] }), ...change };
   }
@@ -192,7 +226,7 @@ class WsDates extends LitElement {
   #series(): TemplateResult {
     const { repeats } = this;
     const { minutes, weekdays } = this.form;
-    const hasMonth = this.request.hasMonth === true && !repeats;
+    const hasMonth = this.#tapsDays && !repeats;
     return html`${hasMonth ? this.#month() : nothing}
       <div class="fields">
         ${hasMonth ? nothing : this.#input('firstDay', 'date', repeats ? words.firstDay : words.date)}
@@ -215,11 +249,16 @@ class WsDates extends LitElement {
         <p>${tick('checkbox', words.repeat, repeats, () => this.#setRepeating(!repeats))}</p>
         ${
           repeats && this.form.repeat !== 'monthly'
-            ? weekOf('2001-01-01').map((day, at) =>
-                tick('checkbox', dayText(day, { weekday: 'short' }), weekdays.includes(at + 1), () => {
-                  this.#hasTickedWeekday = true;
-                  this.#set({ weekdays: toggled(weekdays, at + 1) });
-                }),
+            ? weekOf('2001-01-01').map(day =>
+                tick(
+                  'checkbox',
+                  dayText(day, { weekday: 'short' }),
+                  weekdays.includes(weekdayOf(day)),
+                  () => {
+                    this.#hasTickedWeekday = true;
+                    this.#set({ weekdays: toggled(weekdays, weekdayOf(day)) });
+                  },
+                ),
               )
             : nothing
         }
@@ -230,7 +269,11 @@ class WsDates extends LitElement {
   #howOften(): TemplateResult {
     const day = Number(this.form.firstDay.slice(-2)) || 1;
     const names = words.repeats(
-      listOf([...new Set(this.form.weekdays)].sort((a, b) => a - b).map(weekdayName)),
+      listOf(
+        [...new Set(this.form.weekdays)]
+          .sort((a, b) => columnOfWeekday(a) - columnOfWeekday(b))
+          .map(weekdayName),
+      ),
       day,
     );
     return html`<label
@@ -275,10 +318,10 @@ class WsDates extends LitElement {
   #halfQuestion(): TemplateResult | typeof nothing {
     const hours = typeof this.#reading === 'string' ? this.sentence?.ambiguous : this.#reading.ambiguous;
     if (hours === undefined) return nothing;
-    const chosen = this.half ?? (hours.from < morningFrom ? undefined : 'am');
+    const chosen = this.half ?? (hours.suggestsMorning ? 'am' : undefined);
     const choose = (half: HalfDay): void => {
       this.half = half;
-      const { from, to } = seriesIn(this.request.lines ?? [], todayIn(this.form.zone), half) ?? this.form;
+      const { from, to } = this.#sentenceOfLines()?.form ?? this.form;
       this.#set({ from, to });
     };
     return html`<fieldset>
@@ -298,7 +341,10 @@ class WsDates extends LitElement {
         'radio',
         formatDate(new Date(2000, month - 1, day), { day: 'numeric', month: 'long' }),
         this.order === order,
-        () => (this.order = order),
+        () => {
+          this.order = order;
+          this.readLines();
+        },
       );
     return html`<fieldset>
       <legend>${words.whichOrder(text)}</legend>
@@ -310,10 +356,12 @@ class WsDates extends LitElement {
     if (typeof result === 'string') return html`<p>${result}</p>`;
     const { dates, remarks } = result;
     const shown = dates.length > 4 ? [...dates.slice(0, 2), undefined, dates.at(-1)] : dates;
-
+    // A typed line may name a zone of its own.
+    const titleOf = (one: Dated): string =>
+      localTitle(one) + (this.request.lines && one.zone !== this.form.zone ? ` (${cityOf(one.zone)})` : '');
     return html`<strong>${words.count(dates.length)}</strong>
       <ul>
-        ${shown.map(one => html`<li>${one === undefined ? '…' : localTitle(one)}</li>`)}
+        ${shown.map(one => html`<li>${one === undefined ? '…' : titleOf(one)}</li>`)}
       </ul>
       ${remarks.map(remark => html`<p class="warning">${remark}</p>`)}`;
   }
@@ -331,7 +379,8 @@ class WsDates extends LitElement {
     return html`<dialog aria-labelledby="title" @close=${() => this.answered(this.#answer)}>
       <h2 id="title">${words.title}</h2>
       <form @submit=${submit}>
-        ${this.source === undefined ? keyed(this.half, this.#series()) : lines ? this.#orderQuestion() : this.#period()}
+        ${this.#orderQuestion()}
+        ${this.source === undefined ? keyed(`${this.order ?? ''} ${this.half ?? ''}`, this.#series()) : lines ? nothing : this.#period()}
         ${this.#halfQuestion()}
         <div class="fields">
           <label
@@ -359,7 +408,10 @@ class WsDates extends LitElement {
             /></label>`
           }
         </div>
-        <div class="preview" role="status">${this.#preview(result)}</div>
+        <div class="preview" role="status">
+          ${this.#preview(result)}
+          ${this.sentence?.remarks.map(remark => html`<p class="warning">${remark}</p>`)}
+        </div>
         ${this.#skipping()}
         <input
           type="file"
@@ -385,7 +437,6 @@ class WsDates extends LitElement {
 
 const valueOf = ({ currentTarget }: Event): string => (currentTarget as HTMLInputElement).value;
 
-const weekdayOf = (day: string): number => weekOf(day).indexOf(day) + 1;
 const toggled = <T>(all: readonly T[], one: T): T[] =>
   all.includes(one) ? all.filter(other => other !== one) : [...all, one];
 const dayOf = ({ startMs, zone }: Dated): string => wallTime(startMs, zone).date;
@@ -401,41 +452,29 @@ const tick = (
     ><input type=${type} name=${name} .checked=${isOn} @change=${changed} />${label}</label
   >`;
 
-function seriesIn(
-  [sentence, ...more]: readonly string[],
-  today: string,
-  half?: HalfDay,
-): Sentence | undefined {
-  try {
-    return sentence === undefined || more.length > 0 ? undefined : parseSeries(sentence, today, half);
-  } catch (error) {
-    // A sentence with an impossible date or time is only text.
-    if (error instanceof DateError) return undefined;
-    throw error;
-  }
-}
-
 export function askDates(request: DatesRequest): Promise<DatesAnswer> {
   const { lines, places } = request;
   const zone = viewerZone();
   const today = todayIn(zone);
-  const series = seriesIn(lines ?? [], today);
   const element = new WsDates();
-  if (lines !== undefined && series === undefined) {
-    if (!areDates(lines, today)) return Promise.resolve('text');
-    const order = orderIn(lines);
+  const blank = {
+    label: '',
+    firstDay: today,
+    lastDay: '',
+    endDay: '',
+    weekdays: [],
+    from: '',
+    to: '',
+    minutes: 0,
+  };
+  element.request = request;
+  element.form = { ...blank, zone, places: places?.usual ?? 1 };
+  if (lines !== undefined) {
+    const order = orderIn(lines, today);
     if (typeof order === 'string') element.order = order;
     else element.ambiguous = order;
-    element.source = form => {
-      if (element.order === undefined) throw new DateError(words.errors.chooseOrder);
-      return parseDates(lines, element.order, form.zone, today, element.half);
-    };
+    element.readLines();
   }
-  const blank = { label: '', firstDay: today, lastDay: '', weekdays: [], from: '', to: '', minutes: 0 };
-  element.request = request;
-  element.sentence = series;
-  element.form = { ...(series ?? blank), endDay: '', zone, places: places?.usual ?? 1 };
-  element.repeats = series !== undefined;
   document.body.append(element);
   return new Promise(resolve => {
     element.answered = answer => {

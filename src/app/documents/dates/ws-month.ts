@@ -5,7 +5,7 @@ import { Temporal } from 'temporal-polyfill';
 import { base } from '../../../ui/base.styles.ts';
 import { weekOf } from './series.ts';
 import { words } from './words.ts';
-import { dayText } from '../../../ui/wall-dates.ts';
+import { columnOfWeekday, dayText } from '../../../ui/wall-dates.ts';
 
 const steps: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -7, ArrowDown: 7 };
 
@@ -83,7 +83,7 @@ class WsMonth extends LitElement {
         const date = day.toString();
         return html`<button
           type="button"
-          .style=${`grid-column: ${String(day.dayOfWeek)}`}
+          .style=${`grid-column: ${String(columnOfWeekday(day.dayOfWeek) + 1)}`}
           tabindex=${day.equals(cursor) ? 0 : -1}
           aria-label=${dayText(date)}
           aria-current=${date === this.today ? 'date' : 'false'}

@@ -1,7 +1,7 @@
+import type { Notice } from '../../../workspace/model/agreed.ts';
 import type { RuleChange } from '../../../workspace/model/poll.ts';
 
-/** Stored in English, which older versions show as it is. What's new recognises and translates them. */
-export const ruleNotices: Readonly<Record<RuleChange, string>> = {
+const texts: Readonly<Record<RuleChange, string>> = {
   several: 'allowed several choices after voting began. All votes stay, and people can add more.',
   single:
     'allowed one choice only after voting began. A vote for several answers is kept, but doesn’t count until that person picks one.',
@@ -10,3 +10,5 @@ export const ruleNotices: Readonly<Record<RuleChange, string>> = {
   votes:
     'switched from counters to votes. The counts are kept, but aren’t shown until the poll uses counters again.',
 };
+
+export const ruleNotice = (change: RuleChange): Notice => ({ text: texts[change], code: ['rule', change] });

@@ -23,7 +23,8 @@ import type { Step } from '../editing.ts';
 import { takesLists } from '../takes-lists.ts';
 import type { Edit } from '../../../workspace/model/edits.ts';
 import { datedTitle } from '../../../base/time-span.ts';
-import { chooseDates, mayBeDates, editItems, takeCalendars } from '../dates/dates.ts';
+import { chooseDates, editItems, takeCalendars } from '../dates/dates.ts';
+import { areDates } from '../dates/grammar/names-date.ts';
 import { answerForSomeone } from './answer-for.ts';
 import { dateGrid } from './date-grid.ts';
 import { gridStyles } from './date-grid.styles.ts';
@@ -61,7 +62,7 @@ import { storeDraft } from '../../../ui/drafts.ts';
 import { formerDateOf, moveDate } from './move-date.ts';
 import type { DatesInput } from '../dates/ws-dates.ts';
 import { ruleWords } from './rule-words.ts';
-import { ruleNotices } from './rule-notices.ts';
+import { ruleNotice } from './rule-notices.ts';
 import { wholeListOf } from '../../../ui/format.ts';
 import { fullTitle, recordedTitle } from '../dates/local-dates.ts';
 
@@ -93,7 +94,7 @@ export class WsPoll extends DocumentScreen {
   readonly #takesAnswers = takesLists('poll', async (list, { addAnswerItems }, remarks) => {
     const lines = list.map(({ title }) => title);
     const isPlain = list.every(({ when }) => when === undefined);
-    if (isPlain && mayBeDates(lines) && (await this.#addDates({ lines })) !== 'text') return;
+    if (isPlain && areDates(lines) && (await this.#addDates({ lines })) !== 'text') return;
     await this.editing.addAll(async () => {
       remarks.push(...(await addAnswerItems(this.editing, list)));
     });
@@ -127,7 +128,7 @@ export class WsPoll extends DocumentScreen {
   }
 
   async #addTyped(title: string): Promise<void> {
-    const outcome = mayBeDates([title]) ? await this.#addDates({ lines: [title] }) : 'text';
+    const outcome = areDates([title]) ? await this.#addDates({ lines: [title] }) : 'text';
     if (outcome === 'text') this.editing.add(values => addAnswer(values, title));
     if (outcome === undefined) storeDraft(`${this.documentId}/new`, title);
     this.requestUpdate();
@@ -163,7 +164,7 @@ export class WsPoll extends DocumentScreen {
     const { editing } = this;
     return () => {
       if (!editing.did(document => changeRules(document, change, selfOf(editing.session)))) return undefined;
-      editing.tell(undefined, ruleNotices[change]);
+      editing.tell(undefined, ruleNotice(change));
       return this.#changing(ruleChanges[change]);
     };
   }

@@ -1,37 +1,55 @@
 /** Reads the cells Date, Start and End of a row. Unlike a typed line, a cell must be understood whole: nothing is left over for a title. */
+import { Temporal } from 'temporal-polyfill';
+import { assert } from '../../../base/assert.ts';
 import type { TimeSpan } from '../../../base/time-span.ts';
-import { wholeDayOf } from '../cell-values.ts';
-import { hoursIn, readHours, type HalfDay, type Hours } from '../dates/hours.ts';
-import { daysIn, normalised, orderIn, tidy, type DateOrder } from '../dates/parse.ts';
+import { dayFrom, NoSuchDateError, rangeOf, type DateOrder } from '../dates/calendar-days.ts';
+import type { Parts, WrittenTime } from '../dates/grammar/parts.ts';
+import { scan } from '../dates/grammar/scan.ts';
+import { hoursOf, type HalfDay, type Hours } from '../dates/hours.ts';
+import { orderAmong } from '../dates/parse.ts';
 import { DateError, spanOver, todayIn } from '../dates/series.ts';
-import { words as dateWords } from '../dates/words.ts';
+import { inWrittenZone } from '../dates/written-zone.ts';
 import { words } from './words.ts';
-import { weekdayName } from '../../../ui/wall-dates.ts';
 
 export type TimeCells = Readonly<Record<'date' | 'start' | 'end', string>>;
 
-const clock = String.raw`\d\d?(?:[:.h]\d\d)?(?::\d\d)?(?: ?(?:[ap]m|uhr|h))?`;
-const onlyTime = new RegExp(`^${clock}(?: ?(?:-|to|bis|à|a) ?${clock})?$`, 'i');
-const dayAndTime = /^(.+?)[ ,]+(?:at |um )?(\d\d?(?: ?- ?\d\d?)?(?::\d\d| ?(?:[ap]m|uhr|h)).*)$/i;
+interface Cell {
+  readonly text: string;
+  readonly parts: Parts;
+  /** It has one day or range of days, or times, or both, and nothing else. */
+  readonly isWhole: boolean;
+}
+
+const cellRoles = new Set(['days', 'lastDay', 'start', 'end', 'allDay', 'zone']);
+
+function cellOf(text: string, isTimeColumn: boolean): Cell {
+  // A column of times may have 1400 for 14:00.
+  const { parts, label, unread } = scan(
+    isTimeColumn ? text.replace(/^(\d\d?)(\d\d)$/, '$1:$2') : text,
+    isTimeColumn,
+  );
+  const roles = Object.keys(parts);
+  // "Today" and "the 3rd" would depend on the day of the import.
+  const hasFullDays = [...(parts.days ?? []), ...(parts.lastDay ? [parts.lastDay] : [])].every(
+    ({ day, month }) => day !== undefined && month !== undefined,
+  );
+  const isUnderstood =
+    label === '' && unread.length === 0 && roles.length > 0 && roles.every(role => cellRoles.has(role));
+  return {
+    text,
+    parts,
+    isWhole: text === '' || (isUnderstood && hasFullDays && (parts.days?.length ?? 1) === 1),
+  };
+}
 
 /** A number alone is a time only in a column of times. */
-export const isTime = (cell: string): boolean => onlyTime.test(normalised(cell)) && /[:a-z]/i.test(cell);
-
-function splitDate(cell: string): { readonly day: string; readonly time: string } {
-  const text = normalised(cell);
-  const [, day = text, time = ''] = dayAndTime.exec(text) ?? [];
-  return { day, time };
+export function isTime(text: string): boolean {
+  const { parts, isWhole } = cellOf(text, true);
+  return isWhole && parts.start !== undefined && parts.days === undefined && /[:a-z]/i.test(text);
 }
 
-/** Start and End may have a day too. */
-function splitTime(cell: string): ReturnType<typeof splitDate> {
-  const time = normalised(cell).replace(/^(\d\d?)(\d\d)$/, '$1:$2');
-  const hasDay = !onlyTime.test(time) && /\d[-/.]\d+[-/.]|\d\/\d|\d.*\p{L}{3}|\p{L}{3}.*\d|年/u.test(time);
-  return hasDay ? splitDate(cell) : { day: '', time };
-}
-
-const orderOf = (days: readonly string[]) =>
-  orderIn(days.map(day => day.replace(/^(\d\d?)-(\d\d?)-/, '$1/$2/')));
+const isOf24HourClock = (time: WrittenTime | undefined): boolean =>
+  time !== undefined && time.dayPart === undefined && (time.form === 'padded' || time.hour > 12);
 
 /** The times of one table. One cell can settle for all which number is the day, and whether the clock has 24 hours. */
 export class TableTimes {
@@ -46,87 +64,103 @@ export class TableTimes {
   readonly #half: HalfDay | undefined;
   readonly #has24Hours: boolean;
   readonly #zone: string;
-  /** Days repeat, and chrono is slow. */
-  readonly #days = new Map<string, readonly [first: string, last: string]>();
+  readonly #today: Temporal.PlainDate;
+  /** By column and text, since cells repeat. */
+  readonly #cells = new Map<string, Cell>();
 
   constructor(
     rows: readonly TimeCells[],
     zone: string,
     chosen: { readonly order?: DateOrder; readonly half?: HalfDay } = {},
   ) {
-    const moments = rows.flatMap(({ date, start, end }) => [
-      splitDate(date),
-      splitTime(start),
-      splitTime(end),
-    ]);
-    const order = orderOf(moments.map(({ day }) => day));
-    this.hasDays = moments.some(({ day }) => day !== '');
+    const all = rows.flatMap(row => this.#cellsOf(row).map(({ parts }) => parts));
+    const order = orderAmong(all);
+    this.hasDays = rows.some(({ date }) => date !== '') || all.some(({ days }) => days !== undefined);
     this.openDate = typeof order === 'string' ? undefined : order.text;
     this.#order = typeof order === 'string' ? order : chosen.order;
     this.#half = chosen.half;
-    this.#has24Hours = moments.some(({ time }) => /(?<![\d:.h])(?:0\d|1[3-9]|2[0-4])/.test(time));
+    this.#has24Hours = all.some(({ start, end }) => isOf24HourClock(start) || isOf24HourClock(end));
     this.#zone = zone;
+    this.#today = Temporal.PlainDate.from(todayIn(zone));
+  }
+
+  #cellsOf(row: TimeCells): [date: Cell, start: Cell, end: Cell] {
+    const read = (text: string, isTimeColumn: boolean): Cell => {
+      const key = `${String(isTimeColumn)} ${text}`;
+      const cell = this.#cells.get(key) ?? cellOf(text, isTimeColumn);
+      this.#cells.set(key, cell);
+      return cell;
+    };
+    const start = read(row.start, true);
+    // "Until Sun 4 Apr" goes on from the date beside it.
+    const joined = start.isWhole ? undefined : read(`${row.date}, ${row.start}`, false);
+    if (joined?.isWhole && row.date !== '') return [joined, read('', true), read(row.end, true)];
+    return [read(row.date, false), start, read(row.end, true)];
   }
 
   /** Throws a `DateError` that names the cell. */
-  spanOf(cells: TimeCells): TimeSpan {
-    const date = splitDate(cells.date);
-    const start = splitTime(cells.start);
-    const end = splitTime(cells.end);
-    if (start.day + date.day === '') throw new DateError(words.errors.noDate);
-    const [first, lastOfDate] = this.#daysOf(start.day || date.day);
-    const last = end.day === '' ? lastOfDate : this.#daysOf(end.day)[1];
-    // Databases write a plain day with midnight.
-    const isPlainDay = end.time === '' && /^0?0:00(?::00)?$/.test(date.time);
-    const { from, to } = this.#hoursOf(start.time || (isPlainDay ? '' : date.time), end.time);
+  spanOf(row: TimeCells): TimeSpan {
+    const [date, start, end] = this.#cellsOf(row);
+    const dated = start.parts.days ? start : date;
+    if (dated.text === '') throw new DateError(words.errors.noDate);
+    const [first, lastOfDate] = this.#daysOf(dated);
+    const last = end.parts.days ? this.#daysOf(end)[1] : lastOfDate;
+    const times = timesOf(date, start, end);
+    const hasEndDay = end.parts.days !== undefined || dated.parts.lastDay !== undefined;
+    const written = [start.text || date.text, end.text].filter(Boolean).join('-');
+    const { from, to } = this.#hoursOf(times, written, first === last);
     if (first === last && from !== '') {
       if (to === '') this.assumed.add('hour');
-      else if (to <= from && end.day !== '') throw new DateError(words.errors.backwards);
+      else if (to <= from && hasEndDay) throw new DateError(words.errors.backwards);
       else if (to <= from) this.assumed.add('overnight');
     }
-    return spanOver(first, last, { from, to, zone: this.#zone });
+    const [span] = inWrittenZone({ parts: times }, this.#zone, zone => [
+      spanOver(first, last, { from, to, zone }),
+    ]);
+    assert(span !== undefined, 'a row has one span');
+    return span;
   }
 
-  #hoursOf(start: string, end: string): Hours {
-    if (start === '' && end !== '') throw new DateError(words.errors.noStart);
-    if (start === '' || /^all.day$/i.test(start)) return readHours(undefined);
-    const written = end === '' ? start : `${start}-${end}`;
-    const odd = [start, end, written].find(time => time !== '' && !onlyTime.test(time));
-    // "at" marks a number as a time, and "h" as one of 24 hours.
-    const text = `at ${written}${this.#has24Hours && !/[mh]/i.test(written) ? 'h' : ''}`;
-    const match = hoursIn(text).find(([found]) => found === text);
-    const unreadable = (cause?: unknown) => new DateError(words.errors.time(odd ?? written), { cause });
-    if (odd !== undefined || match === undefined) throw unreadable();
+  #hoursOf(times: Parts, text: string, isOneDay: boolean): Hours {
+    const uses24Hours = this.#has24Hours ? 'always' : 'unknown';
     try {
-      const hours = readHours(match, this.#half);
-      if (hours.isAmbiguous) this.openHours ??= written;
+      const hours = hoursOf(times, { text, uses24Hours, isOneDay, half: this.#half });
+      if (hours.open) this.openHours ??= text;
       return hours;
-    } catch (error) {
-      throw error instanceof DateError ? unreadable(error) : error;
+    } catch (cause) {
+      throw cause instanceof DateError ? new DateError(words.errors.time(text), { cause }) : cause;
     }
   }
 
-  #daysOf(text: string): readonly [first: string, last: string] {
-    const days = this.#days.get(text) ?? this.#readDays(text);
-    this.#days.set(text, days);
-    return days;
-  }
-
-  #readDays(text: string): readonly [first: string, last: string] {
-    const order = this.#order ?? orderOf([text]);
+  #daysOf({ text, parts, isWhole }: Cell): readonly [first: string, last: string] {
+    const { days: [written] = [], lastDay } = parts;
+    if (!isWhole || written === undefined) throw new DateError(words.errors.date(text));
+    const order = this.#order ?? orderAmong([parts]);
     if (typeof order !== 'string') throw new DateError(words.errors.order(text));
-    const day = wholeDayOf(text.replace(/^(20\d\d)(\d\d)(\d\d)$/, '$1-$2-$3'), order === 'day-first');
-    if (day !== undefined) return [day, day];
-    // chrono would swap a day and a month that do not fit, and read "Saturday" or "today" as a date.
-    const isForChrono = /\d/.test(text) && !/^\d+[-/.]\d+[-/.]\d+$/.test(text);
-    const days = isForChrono ? daysIn(text, order, todayIn(this.#zone)) : undefined;
-    if (days === undefined || tidy(days.rest) !== '') throw new DateError(words.errors.date(text));
-    const { first, last, weekday = first.dayOfWeek } = days;
-    if (weekday !== first.dayOfWeek)
-      throw new DateError(dateWords.errors.otherWeekday(text, weekdayName(first.dayOfWeek)));
-    if (!/\d{4}|\d[/.]\d+[/.]\d/.test(text)) this.assumed.add('year');
-    return [first.toString(), last.toString()];
+    if ((written.year ?? lastDay?.year) === undefined) this.assumed.add('year');
+    const context = { today: this.#today, order, text };
+    try {
+      const days = lastDay ? rangeOf(written, lastDay, context) : [dayFrom(written, this.#today, context)];
+      return [String(days[0]), String(days.at(-1))];
+    } catch (cause) {
+      throw cause instanceof NoSuchDateError ? new DateError(words.errors.date(text), { cause }) : cause;
+    }
   }
+}
+
+/** The times of a row, from whichever cells have them. */
+function timesOf(date: Cell, start: Cell, end: Cell): Parts {
+  const odd = [start, end].find(({ isWhole }) => !isWhole);
+  if (odd) throw new DateError(words.errors.time(odd.text));
+  const { parts } = start.parts.start || start.parts.allDay ? start : date;
+  const endTime = end.parts.start;
+  if (endTime && (parts.end ?? end.parts.end))
+    throw new DateError(words.errors.time(`${start.text}-${end.text}`));
+  if (endTime && parts.start === undefined) throw new DateError(words.errors.noStart);
+  // Databases write a plain day with midnight.
+  const isMidnight = parts.start?.hour === 0 && parts.start.minute === 0 && parts.start.zone === undefined;
+  if (parts === date.parts && isMidnight && (endTime ?? parts.end) === undefined) return {};
+  return { ...parts, ...(endTime && { end: endTime }) };
 }
 
 export function isDate(date: string): boolean {

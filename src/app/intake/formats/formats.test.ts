@@ -5,7 +5,7 @@ import { readExcel } from './excel.ts';
 import { rowsOf } from '../../../workspace/model/folders.ts';
 import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { contentOf } from '../../documents/by-kind.ts';
-import { workbookOf } from '../../files/spreadsheets.ts';
+import { workbookOf } from '../../documents/spreadsheets.ts';
 import { PlainSession } from '../../testing/plain-session.ts';
 import { Delivery } from '../delivery.ts';
 import { brought } from '../exports-of-others.testing.ts';

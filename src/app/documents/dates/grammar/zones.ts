@@ -1,0 +1,35 @@
+/** Time zones in typed text: as an offset, as an abbreviation, or by their city. */
+import { cityOf, viewerZone } from '../../../../base/time-span.ts';
+import type { Line, Match } from './line.ts';
+
+/** The shapes that `Intl` gives in our languages: CEST, MESZ, HAE. */
+const abbreviation = /^(?:[A-Z]{1,3}T|[MOW]ES?Z|H[AN][A-Z]{1,2})$/;
+
+/** `GMT+2` is `+02:00`. An abbreviation is returned as it is. */
+export function zoneMarkAt(line: Line, from: number): Match<string> | undefined {
+  const at = line.skipSign('(', from);
+  const closed = (end: number): number => (at > from ? line.skipSign(')', end) : end);
+  const written = line.slice(at, at + 1);
+  if (!/^(?:gmt|utc)$/i.test(written))
+    return abbreviation.test(written) ? { value: written, end: closed(at + 1) } : undefined;
+  const hours = line.joined('+-', at + 1) ? line.digits(at + 2, 1, 2) : undefined;
+  // People in Britain write GMT all year, so it is checked like any abbreviation. "(UTC)" is a city.
+  if (hours === undefined || hours > 14)
+    return written === 'UTC' && at > from ? undefined : { value: written.toUpperCase(), end: closed(at + 1) };
+  const minutes = line.joined(':', at + 3) ? line.digits(at + 4, 2) : undefined;
+  const offset = [hours, (minutes ?? 0) % 60].map(number => String(number).padStart(2, '0')).join(':');
+  return {
+    value: (line.sign('+', at + 1) ? '+' : '-') + offset,
+    end: closed(at + (minutes === undefined ? 3 : 5)),
+  };
+}
+
+let cities: ReadonlyMap<string, string> | undefined;
+
+/** The inverse of `cityOf`. */
+export function zoneOfCity(city: string): string | undefined {
+  cities ??= new Map(
+    [...Intl.supportedValuesOf('timeZone'), 'UTC', viewerZone()].map(zone => [cityOf(zone), zone]),
+  );
+  return cities.get(city);
+}

@@ -1,0 +1,38 @@
+import { onTestFinished, vi } from 'vitest';
+import { pageLanguage } from '../../../../ui/language.ts';
+import { spanWords } from '../../../../ui/span-words.ts';
+import { words as formatWords } from '../../../../ui/format-words.ts';
+
+export const locales = ['en-GB', 'en-US', 'de-DE', 'de-AT', 'de-CH', 'fr-FR', 'fr-CA', 'es-ES', 'es-MX'];
+
+const catalogues = import.meta.glob<Record<string, { defaultMessage: string }>>(
+  '../../../../../locales/*.json',
+  {
+    eager: true,
+    import: 'default',
+  },
+);
+
+/** A message of the locale's language, with `values` in the order of its parameters. */
+export function messageIn(locale: string, id: string, ...values: string[]): string {
+  const message = catalogues[`../../../../../locales/${locale.slice(0, 2)}.json`]![id]!.defaultMessage;
+  return message.replace(/\{\w+\}/g, () => values.shift()!);
+}
+
+/** Until the test ends, dates are written as in that locale. Unbuilt code has no catalogues, so the words within them are put in here. */
+export function useLocale(locale: string): void {
+  const translated =
+    (id: string) =>
+    (...values: string[]) =>
+      messageIn(locale, `format.${id}`, ...values);
+  const spies = [
+    vi.spyOn(pageLanguage(), 'locale', 'get').mockReturnValue(locale),
+    ...(['allDay', 'until', 'fromTo'] as const).map(id =>
+      vi.spyOn(spanWords, id).mockImplementation(translated(id)),
+    ),
+    ...(['today', 'yesterday', 'onDate', 'dayAndTime', 'dateAndTime'] as const).map(id =>
+      vi.spyOn(formatWords, id).mockImplementation(translated(id)),
+    ),
+  ];
+  onTestFinished(() => spies.forEach(spy => spy.mockRestore()));
+}

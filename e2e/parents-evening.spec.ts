@@ -1,6 +1,7 @@
 /** A parents' evening on phones, from an empty browser to the list on the door. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
+import { strFromU8, unzipSync } from 'fflate';
 import { ask, button, choose, comesToSay, look, main, makeLink, member, phone } from './guest-screens.ts';
 import { expect, test } from './test.ts';
 
@@ -145,6 +146,16 @@ test('four teachers, a family, a caller, a cancellation, a moved time, and a pag
     '2038-03-18,16:10,16:20,Mx Tran,Tom,',
     `2038-03-18,19:00,19:10,Ms Lind,Mia,"'=1+1 <b>marks</b>"`,
   ]);
+  const [workbook] = await Promise.all([
+    ana.waitForEvent('download'),
+    choose(ana, 'Sheet options', 'Download bookings for Excel'),
+  ]);
+  expect(workbook.suggestedFilename()).toMatch(/\.xlsx$/);
+  const parts = Object.values(unzipSync(await readFile(await workbook.path())))
+    .map(part => strFromU8(part))
+    .join();
+  for (const cell of ['Person', '2038-03-18', '19:10', 'Ivy Shah', '=1+1 &lt;b&gt;marks&lt;/b&gt;'])
+    expect(parts).toContain(`>${cell}</t>`);
   await ana.evaluate(() => void (window.print = () => undefined));
   await choose(ana, 'Sheet options', 'Print a page for each name');
   await expect(ana.locator('.print-sheet h1')).toHaveText(teachers.toSorted());

@@ -38,6 +38,7 @@ export const FEATURES = [
   ['attached files', 'app/attachments', 'e2e/attachments.spec.ts › files are dropped and pasted'],
   ['relayed links', 'net', 'src/net/node-webrtc/relayed.test.ts'],
   ['a class that types at once', 'replica', 'src/sim/sync/classroom.test.ts [SYNC70] among twelve'],
+  ['typed dates', 'app/documents', 'src/app/documents/dates/phrases/phrases.test.ts'],
   ['spreadsheets of slots', 'app/documents', 'src/app/documents/slot-table/reader.test.ts'],
   ['import', 'app/intake', 'src/app/intake/ws-intake.test.ts'],
   ['export', 'app/files', 'src/app/files/files.test.ts'],

@@ -43,6 +43,7 @@ test.each([
   [`- [x] 8-9\n\n${table('9-12')}`, '-', '|', `- [x] 8\\|9\n\n${table('9\\|12')}`],
   ['[a](www.a.org) `a`', 'a', '*b*', '[\\*b\\*](www.a.org) `*b*`'],
   ['1. 1 egg', '1', '2', '1. 2 egg'],
+  ['Fuß und Fuss', 'fus', 'Ba', 'Fuß und Bas'],
   ['on 17. April', 'on ', '', '17\\. April'],
 ])('in %j, replacing %j by %j is one step of undo', async (text, old, replacement, result) => {
   const { page, view } = open(text);

@@ -137,6 +137,32 @@ test(
   },
 );
 
+test(
+  '[MATCH4] other spellings are found, and replaced only after they were listed',
+  { tags: 'rest' },
+  async () => {
+    const { page, view, host } = open('Cote, côté, cote\u0301 et cote.');
+    const press = (name: string) =>
+      userEvent.click([...host.querySelectorAll('button')].find(one => one.textContent.trim() === name)!);
+    openFind(view);
+    await userEvent.keyboard('cote');
+    await eventually(() => expect(host.querySelector('[role=status]')?.textContent).toBe('4'));
+    await press('Replace');
+    await userEvent.fill(host.querySelector('[aria-label="Replace with"]')!, 'x');
+    await press('All');
+    expect(page.text()).toBe('x, côté, cote\u0301 et x.');
+    expect(host.querySelector('[role=search]')?.textContent).toContain('“côté”, “cote\u0301”');
+    await press('Replace these too');
+    expect(page.text()).toBe('x, x, x et x.');
+  },
+);
+
+test('[MATCH1] the menus after / and [[ ignore accents', { tags: 'rest' }, async () => {
+  const { page } = open('');
+  await userEvent.keyboard('/dívider{Enter}[[[[fêrry{Enter}');
+  expect(page.text()).toMatch(/^---\n+\[Ferry/);
+});
+
 test('the slash menu knows the usual words', { tags: 'rest' }, async () => {
   const { page } = open('');
   await userEvent.keyboard('/todo{Enter}a{Enter}/bullet{Enter}b{Enter}/h2{Enter}c{Enter}/divider{Enter}');

@@ -151,7 +151,9 @@ export function phraseOf(found: Scan, { today, order, half }: Setting): Phrase {
 /** Throws a `DateError` if there are none. */
 export function spansOf(found: Scan, phrase: Phrase, chosenZone: string): TimeSpan[] {
   const { runs, repeat, weekdays, from, to, minutes } = phrase;
-  return inWrittenZone(found, chosenZone, zone =>
+  const { parts, line, chosen } = found;
+  const tail = line.slice(chosen.at(-1)?.end ?? 0, line.tokens.length);
+  return inWrittenZone({ parts, tail }, chosenZone, zone =>
     runs.flatMap(([firstDay, lastDay]) =>
       repeat !== undefined || minutes > 0
         ? expandSeries({ firstDay, lastDay, repeat: repeat ?? 'weekly', weekdays, from, to, minutes, zone })

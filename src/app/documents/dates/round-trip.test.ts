@@ -55,7 +55,11 @@ const dated = fc
 
 /** As the guests' page writes a slot: by `Intl` alone, and with the zone's name if the slot is of another zone. */
 function rangeText({ startMs, endMs, zone, isAllDay, label }: Dated, namesZone: boolean): string {
-  const hours = { hour: 'numeric', minute: '2-digit', ...(namesZone && { timeZoneName: 'short' }) } as const;
+  const hours = {
+    hour: 'numeric',
+    minute: '2-digit',
+    ...(namesZone && { timeZoneName: 'short' as const }),
+  } as const;
   const range = formatRange(startMs, endMs - Number(isAllDay), {
     ...wholeDay,
     ...(!isAllDay && hours),
@@ -101,7 +105,7 @@ describe.each(locales)('[DATE1] in %s', locale => {
         const { day, hours } = showSpan(when, when.zone);
         expect(imported({ date: day, start: hours }, when.zone), `${day} | ${hours}`).toEqual(span);
       }),
-      { numRuns: tags.length > 0 ? 40 : 15 },
+      { numRuns: tags.length > 0 ? 20 : 5 },
     );
   });
 
@@ -141,7 +145,7 @@ describe.each(locales)('[DATE1] in %s', locale => {
         for (const cell of [dayText(day), dateOf(atMs)])
           expect(cellReader('day', [cell])(cell), cell).toEqual({ value: day, isWhole: true });
       }),
-      { numRuns: 40 },
+      { numRuns: 10 },
     );
   });
 });

@@ -32,9 +32,9 @@ function namesOf(timeZone: string, atMs: number): string[] {
   });
 }
 
-/** `spansIn` makes the spans for a zone. `label`: the words beside the times. */
+/** `spansIn` makes the spans for a zone. `tail`: the words after the date and the times. */
 export function inWrittenZone(
-  { parts, label = '' }: { readonly parts: Parts; readonly label?: string },
+  { parts, tail = '' }: { readonly parts: Parts; readonly tail?: string },
   chosenZone: string,
   spansIn: (zone: string) => TimeSpan[],
 ): TimeSpan[] {
@@ -44,7 +44,7 @@ export function inWrittenZone(
   if (first === undefined || parts.start === undefined) return spans;
 
   // "15:00 in Berlin" is how the app shows another zone's time, but it may as well name a venue.
-  const [place = '', city = ''] = /^(?:in|à|en) (.+)$/.exec(label) ?? [];
+  const [place = '', city = ''] = /^(?:in|à|en) (.+)$/.exec(tail) ?? [];
   const there = zoneOfCity(city) ?? zone;
   if (wallTime(first.startMs, there).time !== wallTime(first.startMs, zone).time) throw new ZoneError(place);
 

@@ -16,7 +16,8 @@ const fullYear = (year: number): number => (year < 100 ? 2000 + year : year);
 /** `2027-04-03`, `20270403`, `2027年4月3日` */
 export function yearFirstDayAt(line: Line, at: number): Match<WrittenDay> | undefined {
   const compact = /^(20\d\d)(0[1-9]|1[0-2])(\d\d)$/.exec(line.tokens[at]?.key ?? '');
-  if (compact)
+  // After a word, eight digits are the number of an order or a photo.
+  if (compact && at === 0)
     return {
       value: { year: Number(compact[1]), month: Number(compact[2]), day: Number(compact[3]) },
       end: at + 1,
@@ -122,6 +123,8 @@ function namedDaysAt(line: Line, at: number): DayMatch[] {
   const dayAt = month && line.skip(skipTie(line, month.end), 'on');
   const day = dayAt !== undefined && line.digits(dayAt) ? dayNumberAt(line, dayAt) : undefined;
   if (month === undefined || day === undefined) return [];
+  // In "Julio el 24 de abril" the day has its month already.
+  if (line.find('of', day.end) && line.find('month', line.skip(day.end, 'of'))) return [];
   const matches = withYear(
     line,
     { value: { day: day.value, month: month.value }, end: day.end, form: 'month-first' },
@@ -225,7 +228,8 @@ function singleDay(line: Line, from: number, { value, end, form }: DayMatch): Ca
   const isPadded = line.digits(end - 1, 2) !== undefined && line.digits(end - 3, 2) !== undefined;
   // "Sat 9-12" has hours.
   const beginsRange = line.sign('-', end) || (line.find('to', end) !== undefined && !line.find('at', end));
-  if (form === 'needs-month' && (!isIntroduced || line.isName(end) || beginsRange)) return [];
+  const isCount = line.isName(end) || line.find('unit', end) !== undefined;
+  if (form === 'needs-month' && (!isIntroduced || isCount || beginsRange)) return [];
   // "Version 1.2", "Room 2.10".
   if (form === 'undotted' && !isIntroduced && !isPadded && line.isName(from - 1)) return [];
   const isWeak =

@@ -1,4 +1,5 @@
 /** Divides the words that the scan did not use into a name, and what was not understood (DATE4 of ../SPEC.md). */
+import { ordinalAt } from './days.ts';
 import type { Line } from './line.ts';
 import type { Candidate } from './parts.ts';
 
@@ -23,39 +24,66 @@ const tidy = (text: string): string =>
     .replace(/\s+/g, ' ')
     .replace(/^[ ,.:;·|/@–—-]+|[ ,.:;·|/@(–—-]+$|^[ )!?]+/g, '');
 
-/** Whether the number at `at` belongs to a word beside it, as in "Court 2", "U12" and "12 people". */
-function isInName(line: Line, at: number, [from, to]: Stretch, hasTime: boolean): boolean {
-  let before = at - 1;
-  while (before >= from && (line.sign('.#-/°€$£', before) || line.digits(before) !== undefined)) {
-    // Two numbers with only a space between them are not one.
-    if (line.digits(before) !== undefined && !line.isJoined(before + 1)) return false;
-    if (line.sign('#€$£', before)) return true;
-    before--;
+/** Whether the number at `at` follows a word of the name, as in "Court 2", "U12" and "Room 2.10". */
+function followsName(line: Line, at: number, from: number): boolean {
+  let start = at;
+  for (; start > from; start--) {
+    if (line.sign('#€$£', start - 1)) return true;
+    const isSameNumber = line.digits(start - 1) !== undefined && line.isJoined(start);
+    if (!isSameNumber && !line.sign('.-/°', start - 1)) break;
   }
-  const isWordBefore = before >= from && line.tokens[before]?.type === 'word';
-  const isAfterParticle = (['at', 'from', 'to', 'and', 'on'] as const).some(kind =>
-    line.follows(kind, before + 1),
+  const followsParticle = (['at', 'from', 'to', 'and', 'on'] as const).some(kind =>
+    line.follows(kind, start),
   );
-  if (isWordBefore && !isAfterParticle) return true;
+  return start > from && line.tokens[start - 1]?.type === 'word' && !followsParticle;
+}
+
+/** Whether the number at `at` counts a word of the name, as in "12 people" and "5-a-side". */
+function precedesName(line: Line, at: number, [from, to]: Stretch, hasTime: boolean): boolean {
   // "Boum des 6e".
-  const isOrdinal = line.isJoined(at + 1) && line.find('ordinalSuffix', at + 1) !== undefined;
-  if (isOrdinal && line.isName(from) && hasTime) return true;
-  let after = at + 1;
-  while (after < to && line.isJoined(after) && !line.isName(after) && !line.sign(',;€$£%', after)) after++;
-  if (after >= to || !(line.isName(after) || line.sign('€$£%', after))) return false;
-  if (at === 0 || after > at + 1 || line.isJoined(after) || line.tokens[after]?.type === 'sign') return true;
+  if (line.isJoined(at + 1) && line.find('ordinalSuffix', at + 1))
+    return line.isName(from) || line.isName(at + 2);
+  let next = at + 1;
+  while (next < to && line.isJoined(next) && !line.isName(next) && !line.sign(',;€$£%', next)) next++;
+  if (next >= to) return false;
+  if (!line.isName(next)) return line.sign('€$£%', next);
+  if (at === 0 || next > at + 1) return true;
   // It may be the minutes of "18 Uhr 20 Plätze", or the hour of "3 April 18 Choir".
   const mayBeMinutes = line.follows('hourSuffix', at) && line.digits(at, 2) !== undefined;
   return !mayBeMinutes && (hasTime || (line.digits(at) ?? 0) > hourMax);
 }
 
 /** "Every three weeks", "for 6 weeks", "next month". A unit alone may be a name: "Open day". */
-function isCountedUnit(line: Line, from: number): boolean {
+function countsTime(line: Line, from: number): boolean {
+  const every = line.find('on', from) ? undefined : line.find('every', from);
+  if (every && (ordinalAt(line, every.end) ?? line.find('unit', every.end + 1))) return true;
   const at = line.skip(from, 'lasting', 'ahead', 'on');
-  let end = line.skip(at, 'every', 'next', 'current', 'other', 'number');
-  if (line.digits(end) !== undefined) end = line.skipSign('.-', end + 1);
-  else if (end > at) end = line.skip(end, 'ordinal');
+  const afterWords = line.skip(at, 'every', 'next', 'current', 'other', 'number');
+  const end = line.digits(afterWords) === undefined ? afterWords : line.skipSign('.-', afterWords + 1);
   return end > at && line.find('unit', end) !== undefined;
+}
+
+/** Whether a word at the edge of a stretch changes the date or time beside it: "after 6pm", "6pm or later". */
+function qualifies(line: Line, at: number, [from, to]: Stretch): boolean {
+  const qualifier = line.find('qualifiers', at);
+  const joinsNumber = at > from && line.digits(at - 1) !== undefined ? line.find('and', at) : undefined;
+  const before = [qualifier, line.find('to', at), joinsNumber];
+  if (to < line.tokens.length && before.some(word => word && line.skip(word.end, 'on', 'at') >= to))
+    return true;
+  const after =
+    qualifier ?? line.find('number', at) ?? line.find('afterHour', at) ?? line.find('dayPart', at);
+  return (
+    at === from && from > 0 && after !== undefined && !line.isName(line.skip(after.end, 'on', 'at', 'of'))
+  );
+}
+
+/** A second date or time, or one in another language than the rest of the line. */
+function isStray(line: Line, at: number, to: number, readings: readonly Reading[]): boolean {
+  return readings.some(({ line: other, candidates }) => {
+    const isSure = ({ parts, isWeak }: Candidate): boolean =>
+      isWeak ? other === line && parts.days?.[0]?.daysAhead !== undefined : parts.zone === undefined;
+    return other.find('unsupported', at) ?? candidates[at]?.some(one => one.end <= to && isSure(one));
+  });
 }
 
 export function leftoversOf(
@@ -66,28 +94,14 @@ export function leftoversOf(
   const hasTime = chosen.some(({ parts }) => parts.start ?? parts.allDay);
   const isUnread = (at: number, stretch: Stretch): boolean => {
     const [from, to] = stretch;
-    // A second date or time, or one in another language than the rest of the line.
-    const isStray = readings.some(({ line: other, candidates }) =>
-      candidates[at]?.some(
-        ({ parts, end, isWeak }) =>
-          end <= to &&
-          !parts.zone &&
-          (!isWeak || (other === line && parts.days?.[0]?.daysAhead !== undefined)),
-      ),
-    );
-    if (isStray || readings.some(({ line: other }) => other.find('unsupported', at))) return true;
-    if (line.find('except', at) || line.find('nextWeek', at) || isCountedUnit(line, at)) return true;
-    const qualifier = line.find('qualifiers', at);
-    const isAfterReading = at === from && from > 0;
-    const beforeReading = (end: number | undefined) =>
-      to < line.tokens.length && end !== undefined && line.skip(end, 'on', 'at') >= to;
-    if (beforeReading(qualifier?.end) || beforeReading(line.find('to', at)?.end)) return true;
-    if (line.digits(at - 1) !== undefined && at > from && beforeReading(line.find('and', at)?.end))
-      return true;
-    const adjacent =
-      qualifier ?? line.find('number', at) ?? line.find('afterHour', at) ?? line.find('dayPart', at);
-    if (isAfterReading && adjacent && !line.isName(line.skip(adjacent.end, 'on', 'at', 'of'))) return true;
-    return line.digits(at) !== undefined && !isInName(line, at, stretch, hasTime);
+    if (isStray(line, at, to, readings) || countsTime(line, at) || qualifies(line, at, stretch)) return true;
+    if (line.find('except', at) ?? line.find('nextWeek', at)) return true;
+    // "Gegen Mittag" asks for a time. "Quiz night" is a name.
+    const noun = line.joined('-', at - 1) ? undefined : line.find('dayPartNoun', at);
+    const followsOwnWord = at > from && line.isName(line.sign("'", at - 1) ? at - 2 : at - 1);
+    if (noun && !hasTime && !line.isName(noun.end) && !followsOwnWord) return true;
+    if (line.digits(at) === undefined) return false;
+    return !followsName(line, at, from) && !precedesName(line, at, stretch, hasTime);
   };
 
   const names: string[] = [];
@@ -97,17 +111,10 @@ export function leftoversOf(
     const to = chosen[index]?.from ?? line.tokens.length;
     let cut = from;
     while (cut < to && !isUnread(cut, [from, to])) cut++;
-    // "or 19:00" is quoted whole.
-    if (
-      cut < to &&
-      from > 0 &&
-      cut === line.skipSign(',', from) + 1 &&
-      line.tokens[cut - 1]?.type === 'word' &&
-      line.slice(cut - 1, cut).length < 5
-    )
-      cut--;
-    const isFiller = line.skip(line.skipSign(',', from), 'on', 'at', 'from', 'of', 'and') >= cut;
-    if (from === 0 || !isFiller) names.push(tidy(line.slice(from, cut)));
+    // The particles before it are quoted too: "and 14-17".
+    while (cut < to && cut > from && line.tokens[cut - 1]?.type === 'word' && !line.isName(cut - 1)) cut--;
+    const isFiller = from > 0 && line.skip(line.skipSign(',', from), 'on', 'at', 'from', 'of', 'and') >= cut;
+    if (!isFiller) names.push(tidy(line.slice(from, cut)));
     unread.push(tidy(line.slice(cut, to)));
   }
   return { label: names.filter(name => /[^\p{P}\s]/u.test(name)).join(' '), unread: unread.filter(Boolean) };

@@ -112,10 +112,13 @@ export function hoursAt(line: Line, from: number, isTimeColumn: boolean): Candid
     const hasSign = line.sign(start.value.form === 'suffixed' ? '-/' : '-', start.end);
     const joint = hasSign ? start.end + 1 : line.find(between ? 'and' : 'to', start.end)?.end;
     const ends = joint === undefined || start.value.hour === 24 ? [] : timeAt(line, line.skip(joint, 'at'));
+    // "At ten to eight" may be 7:50.
+    if (ends.length > 0 && isInWords && start.isBare && line.skip(from, 'from', 'between') === from)
+      return [];
     const ranges = ends.flatMap(end => {
       const isWeak = !isIntroduced && start.isBare && end.isBare;
-      // "Kinder 6-10 Jahre", "one to one".
-      if (isWeak && (isInWords || (line.isName(from - 1) && line.isName(end.end)))) return [];
+      // "Kinder 6-10 Jahre".
+      if (isWeak && line.isName(from - 1) && line.isName(end.end)) return [];
       return { parts: { start: start.value, end: end.value }, end: end.end, isWeak };
     });
     if (between || !isTime(line, start, isIntroduced)) return ranges;

@@ -3,7 +3,7 @@ import { fold } from '../../../../base/text-match.ts';
 
 export interface Token {
   readonly type: 'digits' | 'word' | 'sign';
-  /** Folded. Digits are ASCII, and every dash is `-`. */
+  /** Folded. Digits are ASCII, and every dash and arrow is `-`. */
   readonly key: string;
   /** In the line, in UTF-16 units. */
   readonly from: number;
@@ -21,7 +21,7 @@ export function tokensOf(text: string): Token[] {
     const key = digits?.replace(/./g, digit => String(digit.charCodeAt(0) % 16)) ?? fold(written);
     tokens.push({
       type: digits === undefined ? (word === undefined ? 'sign' : 'word') : 'digits',
-      key: /^[\p{Pd}−]$/u.test(key) ? '-' : key,
+      key: /^[\p{Pd}−→]$/u.test(key) ? '-' : key,
       from,
       to: from + written.length,
       isJoined: tokens.at(-1)?.to === from,

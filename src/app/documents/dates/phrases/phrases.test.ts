@@ -47,7 +47,7 @@ test(
         expect(digitsOf([...read, label, ...unread].join())).toBe(digitsOf(text));
         expect(() => outcomeOf(text, today, zone)).not.toThrow();
       }),
-      { numRuns: 1000 },
+      { numRuns: 300 },
     );
   },
 );

@@ -1,5 +1,9 @@
 import { counted, type Vocabulary } from '../vocabulary.ts';
 
+/** An adjective with its endings. */
+const inflected = (...stems: string[]): string =>
+  stems.flatMap(stem => ['', 'e', 'er', 'es', 'en'].map(ending => stem + ending)).join(', ');
+
 export const de: Vocabulary = {
   locales: ['de', 'de-AT', 'de-CH'],
   hasMonthFirst: false,
@@ -28,7 +32,7 @@ export const de: Vocabulary = {
     allDay: 'ganztägig, ganztags, den ganzen tag, ganzer tag',
     ordinalSuffix: 'ten',
     hourSuffix: 'uhr, h',
-    timeSuffix: 's.t.',
+    timeSuffix: 's.t., open end, bis open end',
     except: 'außer, ausgenommen, nicht am, nicht in',
     qualifiers: 'oder, bzw, vor, nach, nicht, seit, spätestens, frühestens, anfang, mitte, viertel, c.t.',
     unsupported:
@@ -74,12 +78,10 @@ export const de: Vocabulary = {
       night: 'nacht',
     },
     frequency: {
-      daily: 'täglich, tgl, jeden tag, jeweils',
-      weekly: 'wöchentlich, jede woche, einmal pro woche, einmal die woche',
-      fortnightly:
-        'zweiwöchentlich, vierzehntägig, vierzehntäglich, 14-tägig, 14-täglich, alle zwei wochen, alle 2 wochen, alle 14 tage, alle vierzehn tage, jede zweite woche, jede 2. woche',
-      monthly:
-        'monatlich, jeden monat, im monat, des monats, jedes monats, jeden monats, eines monats, einmal im monat',
+      daily: `${inflected('täglich')}, tgl, jeden tag, jeweils`,
+      weekly: `${inflected('wöchentlich')}, jede woche, einmal pro woche, einmal die woche`,
+      fortnightly: `${inflected('zweiwöchentlich', 'vierzehntägig', 'vierzehntäglich', '14-tägig', '14-täglich')}, alle zwei wochen, alle 2 wochen, alle 14 tage, alle vierzehn tage, jede zweite woche, jede 2. woche`,
+      monthly: `${inflected('monatlich')}, jeden monat, im monat, des monats, jedes monats, jeden monats, eines monats, einmal im monat`,
     },
     weekdayRun: { 15: 'wochentags, unter der woche', 67: 'jedes wochenende, an den wochenenden' },
     unit: {

@@ -32,7 +32,7 @@ export const en: Vocabulary = {
     except: 'except, excluding, apart from, but not, not on',
     qualifiers: 'or, before, after, by, not, since, past, mid, early, late, until late, till late, or later',
     unsupported:
-      'twice, thrice, times, once a, yearly, annually, quarterly, biweekly, bimonthly, recurring, repeats, repeating, term time, overnight, week of, week commencing',
+      'twice, thrice, times, once a, yearly, annually, quarterly, biweekly, bimonthly, recurring, repeats, repeating, term time, overnight, week of, week commencing, all morning, all afternoon, all evening, all night, first thing, uk time, eastern time, central time, mountain time, pacific time',
   },
   values: {
     month: { 9: 'sep, sept' },

@@ -32,7 +32,8 @@ export const es: Vocabulary = {
     except: 'excepto, salvo, menos el, menos los, menos en',
     qualifiers:
       'o, antes, antes de, antes del, después, después de, después del, no, menos, mediados de, principios de, pasado',
-    unsupported: 'veces, vez, anualmente, bimestral, trimestral, cada año, todos los años',
+    unsupported:
+      'veces, vez, anualmente, bimestral, trimestral, cada año, todos los años, primera hora, última hora, hora peninsular, hora del centro',
   },
   values: {
     month: { 9: 'setiembre, set' },
@@ -68,13 +69,13 @@ export const es: Vocabulary = {
     },
     dayPartNoun: { morning: 'mañana', afternoon: 'tarde', night: 'noche' },
     frequency: {
-      daily: 'todos los días, cada día, a diario, diariamente, ambos días',
+      daily: 'todos los días, cada día, a diario, diario, diaria, diarios, diarias, diariamente, ambos días',
       weekly:
-        'cada semana, todas las semanas, semanal, semanalmente, una vez por semana, una vez a la semana',
+        'cada semana, todas las semanas, semanal, semanales, semanalmente, una vez por semana, una vez a la semana',
       fortnightly:
         'cada dos semanas, cada 2 semanas, cada quince días, cada 15 días, quincenal, quincenalmente, en semanas alternas',
       monthly:
-        'cada mes, todos los meses, de cada mes, del mes, de mes, mensual, mensualmente, una vez al mes',
+        'cada mes, todos los meses, de cada mes, del mes, de mes, mensual, mensuales, mensualmente, una vez al mes',
     },
     weekdayRun: {
       15: 'entre semana',

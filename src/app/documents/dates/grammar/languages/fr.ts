@@ -8,7 +8,7 @@ export const fr: Vocabulary = {
   particles: {
     on: 'le, les',
     of: '',
-    at: 'à, vers, environ, début',
+    at: 'à, vers, aux alentours de, autour de, environ, début',
     from: 'de, d, du, dès, à partir de, à partir d, à partir du, à compter du',
     to: 'à, au, jusqu’à, jusqu’au, jusqu’en, fin à, fin vers',
     between: 'entre',
@@ -31,7 +31,8 @@ export const fr: Vocabulary = {
     timeSuffix: 'précises, précise, pile, pétantes',
     except: 'sauf, hors, excepté, pas le',
     qualifiers: 'ou, avant, après, pas, depuis, mi, moins, au plus tard, dernier, en huit',
-    unsupported: 'fois, bimensuel, bimensuelle, annuellement, chaque année, tous les ans, en semaine',
+    unsupported:
+      'fois, bimensuel, bimensuelle, annuellement, chaque année, tous les ans, en semaine, fin de journée, fin de matinée, début de soirée, toute la soirée, toute la matinée, heure de paris, heure de l’est',
   },
   values: {
     month: { 1: 'jan', 2: 'fév', 9: 'sep' },
@@ -71,12 +72,12 @@ export const fr: Vocabulary = {
       night: 'nuit',
     },
     frequency: {
-      daily: 'tous les jours, chaque jour, quotidiennement',
-      weekly: 'chaque semaine, toutes les semaines, hebdomadaire, hebdo, une fois par semaine',
+      daily: 'tous les jours, chaque jour, quotidien, quotidiens, quotidienne, quotidiennes, quotidiennement',
+      weekly: 'chaque semaine, toutes les semaines, hebdomadaire, hebdomadaires, hebdo, une fois par semaine',
       fortnightly:
         'toutes les deux semaines, toutes les 2 semaines, tous les quinze jours, tous les 15 jours, une semaine sur deux, aux deux semaines',
       monthly:
-        'chaque mois, tous les mois, du mois, de chaque mois, mensuel, mensuelle, mensuellement, une fois par mois',
+        'chaque mois, tous les mois, du mois, de chaque mois, mensuel, mensuels, mensuelle, mensuelles, mensuellement, une fois par mois',
     },
     weekdayRun: { 67: 'tous les week-ends, tous les weekends, chaque week-end, les week-ends' },
     unit: {

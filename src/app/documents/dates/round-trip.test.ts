@@ -18,7 +18,10 @@ const today = '2027-03-01';
 const dayMs = 86_400_000;
 const dayAfter = (days: number): string =>
   new Date(Date.parse(today) + days * dayMs).toISOString().slice(0, 10);
-const time = fc.nat(24 * 12 - 1).map(steps => new Date(steps * 300_000).toISOString().slice(11, 16));
+const time = fc.oneof(
+  fc.constantFrom('00:00', '00:30', '12:00', '12:30'),
+  fc.nat(24 * 60 - 1).map(minutes => new Date(minutes * 60_000).toISOString().slice(11, 16)),
+);
 
 /** In the hour that a clock change repeats, one wall-clock time names two instants. No format tells them apart. */
 const isUnique = (atMs: number, zone: string): boolean =>
@@ -39,14 +42,8 @@ const dated = fc
     ),
     label: fc.constantFrom('', 'Court 2', 'Küche', 'Salle des fêtes', 'Turno de Ana'),
   })
-  // The form refuses a time that a clock change skips.
-  .filter(
-    ({ hours, days }) =>
-      hours === null ||
-      days > 0 ||
-      (!hours[0].startsWith('02') && !hours[0].startsWith('01')) ||
-      hours[1] > '04',
-  )
+  // A slot within the hour that a clock change skips would have no length.
+  .filter(({ hours }) => hours === null || !/^0[12]/.test(hours[0]) || hours[1] > '04')
   .map(({ first, days, hours, zone, label }): Dated => {
     const [from = '', to = ''] = hours ?? [];
     return { ...spanOver(dayAfter(first), dayAfter(first + days), { from, to, zone }), label };

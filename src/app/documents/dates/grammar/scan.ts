@@ -98,12 +98,18 @@ export function scan(text: string, isTimeColumn = false): Scan {
     const readable = exception < 0 ? tokens : tokens.slice(0, exception);
     const candidates = readable.map((_, at) => candidatesAt(line, at, isTimeColumn));
     const unknown = tokens.filter((_, at) => line.isName(at)).length;
-    return { line, candidates, unknown, ...bestCover(line, candidates) };
+    const cover = bestCover(line, candidates);
+    const hasDay = cover.chosen.some(({ parts, isWeak }) => !isWeak && parts.days?.[0]?.month !== undefined);
+    return { line, candidates, unknown, hasDay, ...cover };
   });
-  // Of two languages that explain as much, the one that knows more of the other words is the line's.
-  const best = readings.reduce((leader, other) =>
-    (other.score - leader.score || leader.unknown - other.unknown) > 0 ? other : leader,
-  );
+  // A language that finds a day comes first. Of two that explain as much, the line's knows more of the other words.
+  const best = readings.reduce((leader, other) => {
+    const lead =
+      Number(other.hasDay) - Number(leader.hasDay) ||
+      other.score - leader.score ||
+      leader.unknown - other.unknown;
+    return lead > 0 ? other : leader;
+  });
   const { line, chosen } = best;
   return {
     line,

@@ -99,7 +99,10 @@ export function scan(text: string, isTimeColumn = false): Scan {
     const candidates = readable.map((_, at) => candidatesAt(line, at, isTimeColumn));
     const unknown = tokens.filter((_, at) => line.isName(at)).length;
     const cover = bestCover(line, candidates);
-    const hasDay = cover.chosen.some(({ parts, isWeak }) => !isWeak && parts.days?.[0]?.month !== undefined);
+    const hasDay = cover.chosen.some(({ parts, isWeak }) => {
+      const { day, month } = parts.days?.[0] ?? parts.lastDay ?? {};
+      return !isWeak && day !== undefined && month !== undefined;
+    });
     return { line, candidates, unknown, hasDay, ...cover };
   });
   // A language that finds a day comes first. Of two that explain as much, the line's knows more of the other words.
@@ -115,7 +118,7 @@ export function scan(text: string, isTimeColumn = false): Scan {
     line,
     chosen,
     parts: chosen.reduce<Parts>((all, { parts }) => ({ ...all, ...parts }), {}),
-    mayBeEnglish: readings.some(one => one.score === best.score && one.line.vocabulary.locales[0] === 'en'),
+    mayBeEnglish: readings.some(one => one.score >= best.score && one.line.vocabulary.locales[0] === 'en'),
     ...leftoversOf(line, chosen, readings),
   };
 }

@@ -1,5 +1,6 @@
 /** Faults between features, as bugs to plant (docs/adr/0010). */
 const HANDOVER = 'src/space/mailbox/key-handover.ts';
+const GUEST_SHEET = 'src/guests/members/sheet.ts';
 const PROMISES = 'src/space/mailbox/promises.ts';
 /** A seed takes seconds, so each test starts its search at one that is known to find the bug. */
 const plant = (name, fromSeed, says, file, ...edits) => ({ name, area: 'year', fromSeed, says, file, edits });
@@ -220,6 +221,27 @@ export const yearPlants = [
     'a member’s clock alone says that a booking is over',
     'src/guests/members/sheet-window.ts',
     ['Math.min(nowMs, witnessMs)', 'nowMs'],
+  ),
+  plant(
+    'private-reply-shared',
+    0,
+    'a reply is published although its author was promised privacy',
+    GUEST_SHEET,
+    ['isShared && !isWithdrawn', '!isWithdrawn'],
+  ),
+  plant(
+    'waiting-guest-submitted',
+    0,
+    'a request for the waiting list is put to the group at once',
+    GUEST_SHEET,
+    ['if (request.waits)', 'if (false)'],
+  ),
+  plant(
+    'promotion-renamed',
+    0,
+    'a guest moves up under a name that their answer lacks',
+    'src/bookings/waiting-list.ts',
+    ['yield single;', 'yield attemptName(single, 0);'],
   ),
   plant('release-ignored', 0, 'released tickets stay with their device', 'src/bookings/places-alike.ts', [
     '(released.has(name) || removed',

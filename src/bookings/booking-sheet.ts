@@ -264,7 +264,7 @@ export function wishesFor(
   );
 }
 
-const turnOf = ({ turn, wallMs }: Wish): number => turn ?? wallMs ?? 0;
+export const turnOf = ({ turn, wallMs }: Wish): number => turn ?? wallMs ?? 0;
 
 /** BOOK1. A request without a time comes first. */
 export const earlier = (a: Wish, b: Wish): number => turnOf(a) - turnOf(b) || (a.name < b.name ? -1 : 1);

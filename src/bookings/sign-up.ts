@@ -1,5 +1,6 @@
 /** A sheet's question, and whether it takes new requests (BOOK6). Versions before 1.3 ignore both. */
 import { plainLine } from '../base/plain-line.ts';
+import type { SheetReply } from '../base/sheet-reply.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { Value } from '../crdt/value.ts';
 
@@ -11,11 +12,22 @@ const lineOf = (value: Value | undefined): string =>
 /** Empty if the sheet asks none. */
 export const questionOf = ({ root }: Document): string => lineOf(root.get('question'));
 
+/** Its value is the question whose replies are shared, so another question from an older version is private. */
+export const sharedQuestionKey = 'sharedQuestion';
+/** Whether guests see the replies (GUEST20). */
+export const sharesReplies = (document: Document): boolean =>
+  questionOf(document) !== '' && lineOf(document.root.get(sharedQuestionKey)) === questionOf(document);
+
 /** A guest's reply is part of their stored answer instead, so that it is erased with them. */
-export const memberReplyOf = (document: Document, wish: string): string =>
-  lineOf(document.map('wishes').map(wish).get('reply'));
-export function setMemberReply(document: Document, wish: string, reply: string): void {
-  if (lineOf(reply) !== '') document.map('wishes').map(wish).set('reply', lineOf(reply));
+export function memberReplyOf(document: Document, wish: string): SheetReply {
+  const entry = document.map('wishes').map(wish);
+  return { text: lineOf(entry.get('reply')), isShared: entry.get('replyShared') === true };
+}
+export function setMemberReply(document: Document, wish: string, { text, isShared }: SheetReply): void {
+  if (lineOf(text) === '') return;
+  const entry = document.map('wishes').map(wish);
+  entry.set('reply', lineOf(text));
+  if (isShared) entry.set('replyShared', true);
 }
 
 export interface SignUpClosing {

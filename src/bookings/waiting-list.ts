@@ -5,6 +5,9 @@
  * The name of that wish is derived from the entry, and the group decides a name once. So two tabs
  * that promote one entry make one booking. If someone else was quicker, the wish is *taken* for
  * good; the entry keeps its place, and its next **attempt** has the next name.
+ *
+ * A guest's entry has a single attempt, under the name that their request has anyway (BOOK8). Released versions
+ * withdraw any other wish of that guest, and add that one if it is missing.
  */
 import { toHex } from '../base/bytes.ts';
 import type { DeviceId, DocumentId } from '../base/ids.ts';
@@ -17,6 +20,7 @@ import {
   putAwayWish,
   readSlots,
   resourceOf,
+  turnOf,
   wallMsOf,
   withdrawWish,
   type Bookable,
@@ -24,7 +28,7 @@ import {
 } from './booking-sheet.ts';
 
 export interface Waiter {
-  /** The name of its first attempt. */
+  /** The name of its first attempt, or `singleEntryOf` its only one. */
   readonly name: string;
   readonly deviceId: DeviceId;
   readonly resource: string;
@@ -39,16 +43,30 @@ const attemptsMax = 256;
 const attemptName = (name: string, attempt: number): string =>
   name.slice(0, -2) + attempt.toString(16).padStart(2, '0');
 
+/** Released versions skip such an entry, since its name does not end in `00`. */
+const singleSuffix = '.single';
+export const singleEntryOf = (wish: string): string => wish + singleSuffix;
+/** Undefined for an entry with several attempts. */
+export const singleAttemptOf = (entry: string): string | undefined =>
+  entry.endsWith(singleSuffix) ? entry.slice(0, -singleSuffix.length) : undefined;
+
+function* attemptsOf({ name }: Waiter): Iterable<string> {
+  const single = singleAttemptOf(name);
+  if (single !== undefined) yield single;
+  else for (let attempt = 0; attempt < attemptsMax; attempt++) yield attemptName(name, attempt);
+}
+
 const entries = (document: Document) => document.map('waiting');
 
-/** `random`: 7 bytes. Returns the entry's name. */
+/** `random`: 7 bytes, or the name of the wish that is its single attempt. Returns the entry's name. */
 export function joinWaitingList(
   document: Document,
   { key }: Bookable,
   { deviceId, who, colour, wallMs }: Pick<Waiter, 'deviceId' | 'who' | 'colour' | 'wallMs'>,
-  random: Uint8Array,
+  random: Uint8Array | string,
 ): string {
-  const name = `${deviceId}.${toHex(random.subarray(0, 7))}00`;
+  const name =
+    typeof random === 'string' ? singleEntryOf(random) : `${deviceId}.${toHex(random.subarray(0, 7))}00`;
   // Behind everyone who is known to wait, even if this clock is slow.
   const last = entries(document)
     .keys()
@@ -71,7 +89,8 @@ export function readWaiters(document: Document, documentId: DocumentId): readonl
     .flatMap((name): Waiter[] => {
       const entry = entries(document).map(name);
       const [deviceId, key] = [deviceOf(name), entry.get('for')];
-      if (deviceId === undefined || typeof key !== 'string' || !name.endsWith('00')) return [];
+      if (deviceId === undefined || typeof key !== 'string') return [];
+      if (!name.endsWith('00') && !name.endsWith(singleSuffix)) return [];
       const [who, colour] = profileOf(entry.get('who'));
       const [wallMs = 0, hasLeft] = [wallMsOf(entry.get('at')), entry.get('left') === true];
       return [{ name, deviceId, resource: resourceOf(documentId, key), who, colour, wallMs, hasLeft }];
@@ -80,9 +99,8 @@ export function readWaiters(document: Document, documentId: DocumentId): readonl
 }
 
 /** The first attempt that was not taken. Undefined: all were. */
-function attemptOf({ name }: Waiter, group: Decisions): string | undefined {
-  for (let attempt = 0; attempt < attemptsMax; attempt++)
-    if (group.wish(attemptName(name, attempt))?.type !== 'taken') return attemptName(name, attempt);
+function attemptOf(waiter: Waiter, group: Decisions): string | undefined {
+  for (const attempt of attemptsOf(waiter)) if (group.wish(attempt)?.type !== 'taken') return attempt;
   return undefined;
 }
 
@@ -95,7 +113,7 @@ export function isWaiting(document: Document, waiter: Waiter, group: Decisions):
 
 /** Whether this wish came from a waiting list. */
 export const isPromoted = (document: Document, wish: string): boolean =>
-  entries(document).has(attemptName(wish, 0));
+  entries(document).has(attemptName(wish, 0)) || entries(document).has(singleEntryOf(wish));
 
 /** The transactions that move the lists of a sheet up. None once they have been applied. */
 export function moveUp(
@@ -114,8 +132,8 @@ export function moveUp(
     // It left while another tab promoted it.
     if (waiter.hasLeft && current !== undefined && lacks(current, 'withdrawn'))
       steps.push(edited => withdrawWish(edited, current));
-    for (let attempt = 0; attempt < attemptsMax && attemptName(waiter.name, attempt) !== current; attempt++) {
-      const lost = attemptName(waiter.name, attempt);
+    for (const lost of attemptsOf(waiter)) {
+      if (lost === current) break;
       if (lacks(lost, 'away')) steps.push(edited => putAwayWish(edited, lost));
     }
   }
@@ -126,12 +144,18 @@ export function moveUp(
   for (const bookable of sheet.bookables) {
     const { resource, places, kind, when } = bookable;
     if (!awaited.has(resource) || (when?.endMs ?? Infinity) < wallMs) continue;
-    const underWay = sheet.wishes.filter(
-      ({ name, resource: wished, isWithdrawn }) =>
-        wished === resource && !isWithdrawn && isPromoted(document, name) && group.wish(name) === undefined,
+    const undecided = sheet.wishes.filter(
+      wish => wish.resource === resource && !wish.isWithdrawn && group.wish(wish.name) === undefined,
     );
-    const free = Math.max(0, places - ownersOf(group, bookable).size - underWay.length);
-    for (const waiter of waiting.filter(one => one.resource === resource).slice(0, free)) {
+    const free = places - ownersOf(group, bookable).size;
+    for (const [promoted, waiter] of waiting.filter(one => one.resource === resource).entries()) {
+      // These are submitted first, so the attempt would be lost to them (BOOK8).
+      const ahead = undecided.filter(
+        wish =>
+          isPromoted(document, wish.name) ||
+          (!wish.isHeld && wish.place <= places && turnOf(wish) <= waiter.wallMs),
+      );
+      if (promoted + ahead.length >= free) break;
       const random = attemptOf(waiter, group) ?? waiter.name;
       steps.push(
         edited => void addWish(edited, { ...waiter, bookable, random, place: kind === 'slot' ? 1 : 0 }),

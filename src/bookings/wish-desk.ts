@@ -64,12 +64,13 @@ export class WishDesk {
     for (const { documentId } of sheets) {
       const desk = this.#deskOf(documentId);
       const { values } = desk;
-      if (desk.update()) this.#alike.read(documentId, values.document);
-      if (client !== undefined && view?.state === 'member')
-        desk.submit(client, view.leader?.isReachable === true);
+      // Before anything is submitted, so that a later request does not take a freed place from the list (BOOK8).
       if (client !== undefined && view?.decides === true)
         for (const step of moveUp(values.document, documentId, client, this.#asker.wallMs?.() ?? 0))
           values.transact(step);
+      if (desk.update()) this.#alike.read(documentId, values.document);
+      if (client !== undefined && view?.state === 'member')
+        desk.submit(client, view.leader?.isReachable === true);
       const { recorded } = this.#asker;
       // A leader records its decisions in its own log, which no lock cuts off while it stays.
       const isExposed = recorded !== undefined && view?.role !== 'leader';

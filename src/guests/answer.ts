@@ -14,6 +14,8 @@ export interface GuestRequest {
   readonly since: number;
   /** The `sequence` of the view in which it was made (GUEST16). Versions before 1.3 neither write nor read it. */
   readonly view?: number | undefined;
+  /** It is for the waiting list (GUEST23). Versions up to 1.3 drop this, and put the request to the group at once. */
+  readonly waits?: true | undefined;
 }
 
 export interface GuestAnswer {
@@ -62,7 +64,13 @@ export function parseAnswer(json: string): GuestAnswer | undefined {
       revision,
       name: cleanGuestName(name),
       replies: Object.fromEntries(given),
-      requests: requests.map(({ item, place, since, view }) => ({ item, place, since, ...viewField(view) })),
+      requests: requests.map(({ item, place, since, view, waits }) => ({
+        item,
+        place,
+        since,
+        ...viewField(view),
+        ...(waits === true && { waits }),
+      })),
       ...viewField(view),
       ...(isUpTo(atMs, Number.MAX_SAFE_INTEGER) && { atMs }),
     };

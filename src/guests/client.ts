@@ -1,5 +1,6 @@
 /** A guest's browser, without a screen or a timer: it reads the view, and keeps its people's answers in the inbox. */
 import { equalBytes, fromHex, toHex } from '../base/bytes.ts';
+import { noReply, type SheetReply } from '../base/sheet-reply.ts';
 import type { MailboxFailure } from '../mailbox/ports.ts';
 import { isSameName, parseAnswer, requestKeyOf, type GuestAnswer, type GuestRequest } from './answer.ts';
 import { decodeDraft, draftKeyOf, encodeDraft, type Draft } from './draft.ts';
@@ -40,7 +41,7 @@ function checked(draft: GuestAnswer): GuestAnswer | undefined {
 function withRequest(
   person: GuestPerson,
   request: Omit<GuestRequest, 'since'>,
-  reply: string,
+  reply: SheetReply,
 ): Pick<GuestAnswer, 'requests' | 'replies'> {
   const since = person.answer.revision + 1;
   const requests = [...person.requests.filter(stands), { ...request, since }];
@@ -139,11 +140,18 @@ export class GuestClient {
     );
   }
   /** `reply`: to the sheet's question. False also if sign-up is closed. */
-  book(name: string, item: string, place = 0, reply = ''): Promise<boolean> {
+  book(name: string, item: string, place = 0, reply = noReply): Promise<boolean> {
+    return this.#ask(name, { item, place }, reply);
+  }
+  /** Like `book`, for a slot's waiting list (GUEST23). */
+  wait(name: string, item: string, reply = noReply): Promise<boolean> {
+    return this.#ask(name, { item, place: 0, waits: true }, reply);
+  }
+  #ask(name: string, request: Omit<GuestRequest, 'since'>, reply: SheetReply): Promise<boolean> {
     const { person } = this;
     const view = this.view?.sequence;
     return this.#change(person, name, () =>
-      this.isSignUpClosed || this.exhausted ? undefined : withRequest(person, { item, place, view }, reply),
+      this.isSignUpClosed || this.exhausted ? undefined : withRequest(person, { ...request, view }, reply),
     );
   }
   cancel(name: string, request: GuestRequest, person = this.person): Promise<boolean> {
@@ -161,10 +169,10 @@ export class GuestClient {
     return this.view?.content.kind === 'sheet' ? this.view.content.exhausted : undefined;
   }
   /** Whether the shown person's answer has room for one more request with this reply. */
-  fitsReply(name: string, reply: string): boolean {
+  fitsReply(name: string, reply: SheetReply): boolean {
     const { person } = this;
     const view = this.view?.sequence;
-    const changed = withRequest(person, { item: '0'.repeat(16), place: 0xffff, view }, reply);
+    const changed = withRequest(person, { item: '0'.repeat(16), place: 0xffff, view, waits: true }, reply);
     const atMs = this.#ports.wallMs?.();
     return checked({ ...changed, name, view, atMs, revision: person.answer.revision + 1 }) !== undefined;
   }

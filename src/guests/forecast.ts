@@ -1,16 +1,21 @@
 /** What a guest can tell about a request while nobody decides (GUEST18). It never says "Confirmed". */
 import { nodeHashOf, requestKeyOf } from './answer.ts';
-import type { GuestPerson, ShownRequest } from './person.ts';
+import { isOnWaitingList, type GuestPerson, type ShownRequest } from './person.ts';
 import type { QueueEntry } from './queue.ts';
 import { membersReceiptKey, receiptKeyOf, type View } from './view.ts';
 
 export type Forecast = 'first' | 'contested';
 
-/** Everybody's undecided requests for a slot: those in the view, and those that are only in the queue. */
+/**
+ * Everybody's undecided requests for a slot: those in the view, and those that are only in the queue. The slot's free
+ * places already allow for its waiting list.
+ */
 export function undecidedFor({ receipts }: View, queue: readonly QueueEntry[], item: string): QueueEntry[] {
   const received = Object.entries(receipts).flatMap(([guest, { requests = [] }]) =>
     requests.flatMap(one =>
-      one.state === 'received' ? { ...one, guest, item: one.shownAs ?? one.item } : [],
+      one.state === 'received' && one.position === undefined
+        ? { ...one, guest, item: one.shownAs ?? one.item }
+        : [],
     ),
   );
   const sent = queue.filter(({ guest, since }) => (receipts[guest]?.revision ?? 0) < since);
@@ -41,6 +46,7 @@ export function recount(person: GuestPerson, view: View, queue: readonly QueueEn
 export function forecastOf(view: View, person: GuestPerson, request: ShownRequest): Forecast | undefined {
   const { content, receipts, isFull } = view;
   const { item, shownAs = item, place, since, state } = request;
+  if (isOnWaitingList(request)) return undefined;
   if (content.kind !== 'sheet' || !(membersReceiptKey in receipts)) return undefined;
   const slot = content.items.find(({ id }) => id === shownAs);
   const mayBeRefused =

@@ -637,10 +637,10 @@ test(
       shiftsId,
       async ({ ana, pia, settle }) => {
         const name = '寿'.repeat(guestLimits.nameLength);
-        const reply = 'x'.repeat(31);
+        const reply = { text: 'x'.repeat(31), isShared: false };
         while (pia.fitsReply(name, reply))
           expect(await pia.book(name, itemsOf(pia)[2]!, 0, reply)).toBe(true);
-        const expected = pia.requests.map(() => reply);
+        const expected = pia.requests.map(() => reply.text);
         expect(expected.length).toBeGreaterThan(15);
         const { document } = valuesOf(ana, shiftsId);
         for (let round = 0; round < 2; round++) {

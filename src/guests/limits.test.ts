@@ -3,6 +3,7 @@
  * refused, and what exists can be read and cancelled. Limits that take long to reach are lowered.
  * src/app/limits.test.ts has the others.
  */
+import { noReply } from '../base/sheet-reply.ts';
 import { expect, onTestFinished, test } from 'vitest';
 import { firstPageIdOf, type DocumentId } from '../base/ids.ts';
 import { mailboxPartsMax, resourcesMax } from '../base/limits.ts';
@@ -57,7 +58,7 @@ const withLink = (documentId: DocumentId, lowered: Lowered, story: (club: Club) 
 const withWorkspace = (story: (workspace: Workspace) => Promise<void> | void) => () =>
   withPrograms(10, async open => story((await open('Ana')).workspace));
 
-const book = (guest: GuestClient, reply = '') => guest.book('Pia', itemsOf(guest).at(-1)!, 0, reply);
+const book = (guest: GuestClient, reply = noReply) => guest.book('Pia', itemsOf(guest).at(-1)!, 0, reply);
 const statesOf = ({ requests }: GuestClient) => requests.map(({ state }) => state);
 const noise = (world: VirtualWorld, length: number): string =>
   Buffer.from(world.system.randomBytes(length)).toString('base64').slice(0, length);
@@ -183,7 +184,7 @@ const limits: Record<string, () => Promise<unknown>> = {
 
   'one guest’s replies to the question': withLink(shiftsId, {}, async club => {
     const { pia, settle } = club;
-    const reply = 'x'.repeat(guestLimits.replyLength);
+    const reply = { text: 'x'.repeat(guestLimits.replyLength), isShared: true };
     for (let n = 0; n < 5; n++) expect(await book(pia, reply)).toBe(true);
     expect([pia.fitsReply('Pia', reply), await book(pia, reply)]).toEqual([false, false]);
     await settle();

@@ -23,6 +23,8 @@ export const guestLimits = {
   /** By all guests of a sheet, with cancelled ones. The group never forgets a request, and keeps 65,536. */
   requests: 10_000,
   nameLength: 60,
+  /** The line that says who invites. */
+  invitationLength: 80,
   /** To a sheet's question. All of one guest's must fit `pollAnswers` keys, which is 700 bytes. */
   replyLength: 120,
   answerBytes: 8192,

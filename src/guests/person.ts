@@ -1,5 +1,6 @@
 /** One of the people for whom a browser answers: their keys, their answer, and how far it has come. */
 import { toHex } from '../base/bytes.ts';
+import { noReply, type SheetReply } from '../base/sheet-reply.ts';
 import { plainLine } from '../base/plain-line.ts';
 import {
   blankAnswer,
@@ -11,7 +12,7 @@ import {
 } from './answer.ts';
 import { derive, type LinkKeys, type Tools } from './keys.ts';
 import { guestLimits } from './limits.ts';
-import { repliesFor } from './question-replies.ts';
+import { decodeReplies, repliesFor } from './question-replies.ts';
 import { guestIdOf } from './sealed-answer.ts';
 import {
   labelIn,
@@ -83,7 +84,7 @@ export class GuestPerson {
     return {
       revision: receipt.revision,
       name: own.name,
-      // No receipt has the replies to a sheet's question.
+      // A receipt never has the replies to a sheet's question.
       replies:
         view?.content.kind === 'sheet'
           ? repliesFor(receipt.requests ?? [], own)
@@ -123,6 +124,11 @@ export class GuestPerson {
           state: isIn(this.sent?.answer.requests ?? [], one) ? 'sent' : 'unsent',
         })),
     ].map(one => this.#withFormerLabel(one));
+  }
+
+  /** From their own answer, which any of their browsers reads back from the inbox. */
+  replyTo({ since }: GuestRequest): SheetReply {
+    return decodeReplies(this.own).get(since) ?? noReply;
   }
 
   /** A writer knows what a guest saw only while it has that view, so the browser remembers it too (GUEST16). */
@@ -168,6 +174,10 @@ export class GuestPerson {
     return this.#storage.get(this.#answersKey)?.split('\n') ?? [];
   }
 }
+
+/** It is in line, or on its way there. */
+export const isOnWaitingList = ({ state, waits, position }: ShownRequest): boolean =>
+  state === 'received' ? position !== undefined : waits === true && (state === 'sent' || state === 'unsent');
 
 /** It has its place, or may yet get it. */
 export const stands = ({ state }: ShownRequest): boolean =>

@@ -8,8 +8,8 @@ const reply = fc.array(word, { minLength: 1, maxLength: 8 }).map(words => words.
 
 test('[GUEST20] replies pass through the fields of an answer that released writers keep', () => {
   fc.assert(
-    fc.property(fc.array(reply, { maxLength: 8 }), texts => {
-      const replies = new Map(texts.map((text, at) => [at + 1, text]));
+    fc.property(fc.array(fc.record({ text: reply, isShared: fc.boolean() }), { maxLength: 8 }), given => {
+      const replies = new Map(given.map(({ text, isShared }, at) => [at + 1, { text, isShared }]));
       const json = JSON.stringify({
         revision: 9,
         name: 'Pia',
@@ -22,6 +22,7 @@ test('[GUEST20] replies pass through the fields of an answer that released write
 });
 
 test('[GUEST20] a line break starts no other reply, and bytes that are no text give none', () => {
-  expect([...decodeReplies({ replies: encodeReplies(new Map([[1, 'a\n2 b']])) })]).toEqual([[1, 'a 2 b']]);
+  const replies = encodeReplies(new Map([[1, { text: 'a\n2 b\n+1', isShared: false }]]));
+  expect([...decodeReplies({ replies })]).toEqual([[1, { text: 'a 2 b +1', isShared: false }]]);
   expect(decodeReplies({ replies: { ffffffffffffffff: 'y' } }).size).toBe(0);
 });

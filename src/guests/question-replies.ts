@@ -4,11 +4,12 @@
  */
 import { fromHex, toHex, utf8 } from '../base/bytes.ts';
 import { plainLine } from '../base/plain-line.ts';
+import { noReply, type SheetReply } from '../base/sheet-reply.ts';
 import type { GuestAnswer } from './answer.ts';
 import { guestLimits } from './limits.ts';
 
 /** By the `since` of a request. */
-export type QuestionReplies = ReadonlyMap<number, string>;
+export type QuestionReplies = ReadonlyMap<number, SheetReply>;
 
 const cleanReply = (text: string): string =>
   plainLine(
@@ -18,10 +19,15 @@ const cleanReply = (text: string): string =>
       .replace(/\p{Cs}/gu, ''),
   );
 
-/** A key is its index in two hex digits, and seven bytes of the lines `SINCE TEXT`, padded with line breaks. */
+/**
+ * A key is its index in two hex digits, and seven bytes of the lines `SINCE TEXT`, padded with line breaks. A shared
+ * reply also has the line `+SINCE`. Version 1.3 skips that line, so whatever it rewrites is private.
+ */
 export function encodeReplies(replies: QuestionReplies): GuestAnswer['replies'] {
-  const lines = [...replies].flatMap(([since, text]) =>
-    cleanReply(text) === '' ? [] : `${String(since)} ${cleanReply(text)}`,
+  const lines = [...replies].flatMap(([since, { text, isShared }]) =>
+    cleanReply(text) === ''
+      ? []
+      : [`${String(since)} ${cleanReply(text)}`, ...(isShared ? [`+${String(since)}`] : [])],
   );
   const pieces = toHex(utf8(lines.join('\n'))).match(/.{1,14}/g) ?? [];
   return Object.fromEntries(
@@ -34,8 +40,14 @@ export function decodeReplies({ replies }: Pick<GuestAnswer, 'replies'>): Questi
   const pieces = Object.keys(replies)
     .sort()
     .map(key => key.slice(2));
-  const lines = new TextDecoder().decode(fromHex(pieces.join(''))).matchAll(/^(\d+) (.*)$/gm);
-  return new Map([...lines].map(([, since, text = '']) => [Number(since), cleanReply(text)]));
+  const body = new TextDecoder().decode(fromHex(pieces.join('')));
+  const lines = body.split('\n');
+  return new Map(
+    [...body.matchAll(/^(\d+) (.*)$/gm)].map(([, since = '', text = '']) => [
+      Number(since),
+      { text: cleanReply(text), isShared: lines.includes(`+${since}`) },
+    ]),
+  );
 }
 
 /** The `replies` of an answer with these requests, of which the last may be new. */
@@ -45,5 +57,5 @@ export function repliesFor(
   added: QuestionReplies = new Map(),
 ): GuestAnswer['replies'] {
   const known = new Map([...decodeReplies(earlier), ...added]);
-  return encodeReplies(new Map(requests.map(({ since }) => [since, known.get(since) ?? ''])));
+  return encodeReplies(new Map(requests.map(({ since }) => [since, known.get(since) ?? noReply])));
 }

@@ -20,6 +20,10 @@ export interface Slot extends Item {
   /** Only if places are numbered. */
   readonly takenSeats?: readonly number[];
   readonly names: readonly string[];
+  /** Shared replies (GUEST20). With `names` there is one for each name, which may be empty. */
+  readonly replies?: readonly string[] | undefined;
+  /** How many are on its waiting list. */
+  readonly waiting?: number | undefined;
   /** It is outside the window, and listed only because a guest has asked for it (GUEST22). */
   readonly isOutside?: true | undefined;
 }
@@ -42,6 +46,8 @@ export interface ReceivedRequest extends GuestRequest {
   readonly state: RequestState;
   /** While it is `received`: how many undecided requests before it may get its place (GUEST18). */
   readonly ahead?: number | undefined;
+  /** While it is on the waiting list, from 1. Its state is then `received` (GUEST23). */
+  readonly position?: number | undefined;
   /** The id of its slot now, if that is another. */
   readonly shownAs?: string;
   /** The title that its guest saw, if the slot was changed or deleted since. */
@@ -80,8 +86,14 @@ export interface PollContent {
 export interface SheetContent {
   readonly kind: 'sheet';
   readonly description?: string | undefined;
-  /** Asked with each booking. No view has the replies (GUEST20). */
+  /** Asked with each booking. */
   readonly question?: string | undefined;
+  /** Guests see the replies, and must be told so before they answer (GUEST20). */
+  readonly sharesReplies?: true | undefined;
+  /** Replies are shared, but they do not fit. */
+  readonly lacksReplies?: true | undefined;
+  /** Its publisher keeps guests on waiting lists. Versions up to 1.3 do not. */
+  readonly hasWaitingLists?: true | undefined;
   /** No new requests (BOOK6). */
   readonly isClosed?: true | undefined;
   /** Bookings per guest. */
@@ -103,6 +115,13 @@ export type Content =
   | { readonly kind: 'page'; readonly nodes: readonly PageNode[]; readonly atMs: number }
   | { readonly kind: 'paused' };
 
+/** What the link's maker has chosen to say about who invites (GUEST24). */
+export interface Invitation {
+  readonly line: string;
+  /** The maker's name, if the line has it. */
+  readonly name?: string | undefined;
+}
+
 export interface View {
   /** Above that of the view before. It starts at the time, so it also grows if the host loses that view. */
   readonly sequence: number;
@@ -113,6 +132,9 @@ export interface View {
   /** X25519, in hex. */
   readonly inboxKey: string;
   readonly title: string;
+  readonly invitation?: Invitation | undefined;
+  /** Of the link's maker. A page starts in it if the browser asks for none of ours. */
+  readonly language?: string | undefined;
   readonly showsNames: boolean;
   /** No further guest is taken in. */
   readonly isFull: boolean;

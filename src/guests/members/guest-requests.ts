@@ -1,8 +1,9 @@
 /** Guests' requests as an organiser reads them: their replies, which came late, and what each has done. */
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
-import { deviceOf } from '../../bookings/booking-sheet.ts';
+import { noReply, type SheetReply } from '../../base/sheet-reply.ts';
+import { deviceOf, withdrawWish } from '../../bookings/booking-sheet.ts';
 import { memberReplyOf, type SignUpClosing } from '../../bookings/sign-up.ts';
-import { isPromoted } from '../../bookings/waiting-list.ts';
+import { isPromoted, leaveWaitingList, singleAttemptOf, singleEntryOf } from '../../bookings/waiting-list.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { requestKeyOf, type GuestAnswer, type GuestRequest } from '../answer.ts';
 import { hashOf } from '../keys.ts';
@@ -13,29 +14,52 @@ import { readGuest, type Guest } from './records.ts';
 export const wishNameOf = ({ id }: Pick<Guest, 'id'>, request: GuestRequest): string =>
   `${id}.${hashOf(requestKeyOf(request), 16)}`;
 
+/** Whether the sheet has the request of this name, as a wish or on a waiting list (GUEST23). */
+export const isStored = (document: Document, name: string): boolean =>
+  document.map('wishes').has(name) || document.map('waiting').has(singleEntryOf(name));
+
+/** The names of a guest's requests that the sheet has, with those that were withdrawn. */
+export function storedRequestsOf(document: Document, id: DeviceId): string[] {
+  const waiting = document
+    .map('waiting')
+    .keys()
+    .flatMap(entry => singleAttemptOf(entry) ?? []);
+  return [...new Set([...document.map('wishes').keys(), ...waiting].filter(name => name.startsWith(id)))];
+}
+
+export const isRequestWithdrawn = (document: Document, name: string): boolean =>
+  document.map('wishes').map(name).get('withdrawn') === true ||
+  document.map('waiting').map(singleEntryOf(name)).get('left') === true;
+
+/** If it moves up meanwhile, the decider withdraws that wish too. */
+export function withdrawRequest(document: Document, name: string): void {
+  if (document.map('wishes').has(name)) withdrawWish(document, name);
+  else leaveWaitingList(document, singleEntryOf(name));
+}
+
 export function guestOf(document: Document, wish: string): Guest | undefined {
   const id = deviceOf(wish);
   return id && isGuestId(id) ? readGuest(document, id) : undefined;
 }
 
 /** By wish. */
-function repliesIn(id: DeviceId, answer: GuestAnswer): [string, string][] {
+function repliesIn(id: DeviceId, answer: GuestAnswer): [string, SheetReply][] {
   const replies = decodeReplies(answer);
-  return answer.requests.flatMap((request): [string, string][] => {
-    const text = replies.get(request.since);
-    return text === undefined ? [] : [[wishNameOf({ id }, request), text]];
+  return answer.requests.flatMap((request): [string, SheetReply][] => {
+    const reply = replies.get(request.since);
+    return reply === undefined ? [] : [[wishNameOf({ id }, request), reply]];
   });
 }
-const repliesOf = (guest: Guest): Map<string, string> =>
+const repliesOf = (guest: Guest): Map<string, SheetReply> =>
   new Map([...(guest.carriedReplies ?? []), ...repliesIn(guest.id, guest)]);
 
-/** The stored replies to requests that still stand, which `next` lacks: no view has them, so its page may not either. */
+/** The stored replies to requests that still stand, which `next` lacks: no receipt has them, so its page may not either. */
 export function repliesToCarry(
   document: Document,
   id: DeviceId,
   next: GuestAnswer,
   kept: readonly string[],
-): [string, string][] {
+): [string, SheetReply][] {
   const stored = readGuest(document, id);
   const standing = [...kept, ...next.requests.map(request => wishNameOf({ id }, request))];
   const repeated = new Map(repliesIn(id, next));
@@ -44,11 +68,22 @@ export function repliesToCarry(
     : [];
 }
 
-/** A guest's or a member's reply to the sheet's question. Empty if there is none. */
-export function replyOf(document: Document, wish: string): string {
-  const guest = guestOf(document, wish);
-  return guest ? (repliesOf(guest).get(wish) ?? '') : memberReplyOf(document, wish);
+/** Returns a reader of guests' and members' replies to the sheet's question, by wish. It decodes each answer once. */
+export function replyReader(document: Document): (wish: string) => SheetReply {
+  const decoded = new Map<DeviceId, ReadonlyMap<string, SheetReply>>();
+  return wish => {
+    const id = deviceOf(wish);
+    if (id === undefined || !isGuestId(id)) return memberReplyOf(document, wish);
+    if (!decoded.has(id)) {
+      const guest = readGuest(document, id);
+      decoded.set(id, guest ? repliesOf(guest) : new Map());
+    }
+    return decoded.get(id)?.get(wish) ?? noReply;
+  };
 }
+
+/** Empty if there is none. */
+export const replyOf = (document: Document, wish: string): string => replyReader(document)(wish).text;
 
 /** BOOK6. */
 export function isLate(document: Document, closing: SignUpClosing | undefined, wish: string): boolean {

@@ -3,6 +3,9 @@ import { isId, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { Value } from '../../crdt/value.ts';
+import type { Invitation } from '../view.ts';
+import { guestLimits } from '../limits.ts';
+import { plainLine } from '../../base/plain-line.ts';
 import type { Gate } from '../../replica/locks/gate.ts';
 
 export const guestLinksMap = 'guestLinks';
@@ -13,6 +16,9 @@ export interface GuestLink {
   readonly id: string;
   readonly documentId: DocumentId;
   readonly showsNames: boolean;
+  /** Links of versions up to 1.3 have neither of these. */
+  readonly invitation?: Invitation | undefined;
+  readonly language?: string | undefined;
   /** `lockMarkOf` when it was made. */
   readonly lockMark: string;
   /** The signed mailbox request that ends it. */
@@ -23,6 +29,14 @@ export interface GuestLink {
 }
 
 export const entryOf = (catalogue: Document, id: string): DocumentMap => catalogue.map(guestLinksMap).map(id);
+
+/** Undefined for an empty line. `name` is kept only if the line has it, so nothing but the line is published (GUEST24). */
+export function invitationOf(text: unknown, name: unknown): Invitation | undefined {
+  if (typeof text !== 'string') return undefined;
+  const line = plainLine(text.slice(0, guestLimits.invitationLength).replace(/\p{Cs}/gu, ''));
+  if (line === '') return undefined;
+  return typeof name === 'string' && name !== '' && line.includes(name) ? { line, name } : { line };
+}
 
 /** With those that have ended. */
 export function readGuestLinks(catalogue: Document): GuestLink[] {
@@ -45,10 +59,13 @@ export function readGuestLinks(catalogue: Document): GuestLink[] {
       if (typeof lockMark !== 'string' || !(ending instanceof Uint8Array)) return [];
       const secret = entry.get('secret');
       const endedMs = entry.get('ended');
+      const language = entry.get('language');
       return {
         id,
         documentId: documentId as DocumentId,
         showsNames: showsNames === true,
+        invitation: invitationOf(entry.get('invitation'), entry.get('inviter')),
+        language: typeof language === 'string' && /^[\w-]{2,12}$/.test(language) ? language : undefined,
         lockMark,
         ending,
         secret: secret instanceof Uint8Array ? secret : undefined,
@@ -59,11 +76,14 @@ export function readGuestLinks(catalogue: Document): GuestLink[] {
 
 export function addGuestLink(
   catalogue: Document,
-  { id, documentId, showsNames, lockMark, ending, secret }: GuestLink,
+  { id, documentId, showsNames, invitation, language, lockMark, ending, secret }: GuestLink,
 ): void {
   const entry = entryOf(catalogue, id);
   entry.set('link', [version, documentId, showsNames, lockMark, ending]);
   entry.set('secret', secret ?? null);
+  if (invitation !== undefined) entry.set('invitation', invitation.line);
+  if (invitation?.name !== undefined) entry.set('inviter', invitation.name);
+  if (language !== undefined) entry.set('language', language);
 }
 
 /** The locks in force that have ended invitations. */

@@ -1,10 +1,11 @@
 /** A member books or answers for somebody else, who becomes a guest without a key (GUEST21). It needs no link. */
 import { toHex } from '../../base/bytes.ts';
 import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';
-import { withdrawWish, type Bookable } from '../../bookings/booking-sheet.ts';
-import { isSameName, parseAnswer, type GuestAnswer } from '../answer.ts';
+import type { SheetReply } from '../../base/sheet-reply.ts';
+import type { Bookable } from '../../bookings/booking-sheet.ts';
+import { isSameName, parseAnswer, type GuestAnswer, type GuestRequest } from '../answer.ts';
 import { encodeReplies } from '../question-replies.ts';
-import { wishNameOf } from './guest-requests.ts';
+import { isStored, wishNameOf, withdrawRequest } from './guest-requests.ts';
 import { reconcile, type Answerable } from './intake.ts';
 import { itemOf } from './items.ts';
 import { hasRoom, readGuests, storeAnswer, type Guest } from './records.ts';
@@ -42,22 +43,25 @@ export function bookFor(
   target: Answerable,
   entry: Entry,
   slot: Bookable,
-  place: number,
-  reply: string,
+  place: number | 'waiting-list',
+  reply: SheetReply,
 ): string | undefined {
-  const request = { item: itemOf(slot).id, place, since: 1 };
+  const item = itemOf(slot).id;
+  const request: GuestRequest =
+    place === 'waiting-list' ? { item, place: 0, since: 1, waits: true } : { item, place, since: 1 };
   const id = enter(target, entry, { requests: [request], replies: encodeReplies(new Map([[1, reply]])) });
   const wish = id && wishNameOf({ id }, request);
   const wishes = target.document.map('wishes');
-  if (wish === undefined || !wishes.has(wish)) return undefined;
-  target.transact(() => wishes.map(wish).set('bookedFor', true));
+  if (wish === undefined || !isStored(target.document, wish)) return undefined;
+  if (wishes.has(wish)) target.transact(() => wishes.map(wish).set('bookedFor', true));
   return wish;
 }
 
 /** Writers also withdraw guests' wishes by themselves. This mark, like `bookedFor`, shows in the log that a person did. */
 export function cancelFor(document: Answerable['document'], wish: string): void {
-  withdrawWish(document, wish);
-  document.map('wishes').map(wish).set('cancelledFor', true);
+  const wishes = document.map('wishes');
+  withdrawRequest(document, wish);
+  if (wishes.has(wish)) wishes.map(wish).set('cancelledFor', true);
 }
 
 /** A guest with a key is never found by name (GUEST14). */

@@ -3,6 +3,8 @@
  * would not do: of two writers that take in different revisions while apart, the later clock would win.
  */
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
+import type { SheetReply } from '../../base/sheet-reply.ts';
+import { singleEntryOf } from '../../bookings/waiting-list.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import { blankAnswer, nameKeyOf, parseAnswer, type GuestAnswer } from '../answer.ts';
@@ -17,7 +19,7 @@ export interface Guest extends GuestAnswer {
   /** Wishes that stand although the answer lacks them (GUEST17). Undefined if a version before 1.3 took it in. */
   readonly kept?: readonly Value[] | undefined;
   /** By wish: replies to the sheet's question that the answer lacks (GUEST20). */
-  readonly carriedReplies?: readonly (readonly [string, string])[];
+  readonly carriedReplies?: readonly (readonly [string, SheetReply])[];
   /** The device of the member who acted for them (GUEST21). */
   readonly enteredBy?: string | undefined;
   /** Then its answer is empty. */
@@ -29,8 +31,12 @@ const keyOf = (revision: number, hash: string): string => `${String(revision).pa
 /** In place of a hash, and above every one. */
 const removal = 'removed';
 
-const isTextPair = (value: unknown): value is [string, string] =>
-  Array.isArray(value) && typeof value[0] === 'string' && typeof value[1] === 'string';
+function carriedReplyIn(value: Value): [string, SheetReply][] {
+  const [wish, text, isShared] = Array.isArray(value) ? (value as readonly Value[]) : [];
+  return typeof wish === 'string' && typeof text === 'string'
+    ? [[wish, { text, isShared: isShared === true }]]
+    : [];
+}
 
 /** 0 for a guest who has not answered. */
 export const revisionOf = (document: Document, id: DeviceId): number =>
@@ -62,7 +68,7 @@ export function readGuest(document: Document, id: DeviceId): Guest | undefined {
         receivedMs,
         askedMs,
         kept: Array.isArray(kept) ? kept : undefined,
-        carriedReplies: Array.isArray(carried) ? carried.filter(isTextPair) : [],
+        carriedReplies: Array.isArray(carried) ? carried.flatMap(carriedReplyIn) : [],
         enteredBy: typeof enteredBy === 'string' ? enteredBy : undefined,
         isRemoved: false,
       }
@@ -121,7 +127,7 @@ export function storeAnswer(
       receivedMs,
       askedMs,
       kept,
-      carriedReplies,
+      carriedReplies.map(([wish, { text, isShared }]) => [wish, text, isShared]),
       enteredBy ?? null,
     ]);
 }
@@ -144,10 +150,9 @@ export function copyName(document: Document, guest: Guest, wishes: readonly stri
   const isOutdated = (value: Value | undefined): boolean => Array.isArray(value) && value[0] !== who;
   const names = document.map('names');
   if (isOutdated(names.get(guest.id))) names.set(guest.id, [who, colour]);
-  for (const name of wishes) {
-    const wish = document.map('wishes').map(name);
-    if (isOutdated(wish.get('who'))) wish.set('who', [who, colour]);
-  }
+  for (const name of wishes)
+    for (const copy of [document.map('wishes').map(name), document.map('waiting').map(singleEntryOf(name))])
+      if (isOutdated(copy.get('who'))) copy.set('who', [who, colour]);
 }
 
 /** The mark is part of the stored name, so every screen, export and older version shows it. */

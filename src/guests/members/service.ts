@@ -75,6 +75,10 @@ const settledStatuses: readonly LinkStatus[] = [
 ];
 export type LinkRefusal = Unfit | 'too-many' | 'not-offered' | 'not-writer';
 
+interface LinkOptions extends Partial<Pick<GuestLink, 'showsNames' | 'invitation' | 'language'>> {
+  readonly page?: PageCopy | undefined;
+}
+
 export interface GuestSources {
   readonly mailbox: MailboxService;
   readonly decisions: Decisions;
@@ -166,10 +170,7 @@ export class GuestService implements Service {
   /** Switches the space's mailbox on, since publishing goes by it (GUEST8). */
   async create(
     documentId: DocumentId,
-    {
-      showsNames = false,
-      page,
-    }: { readonly showsNames?: boolean; readonly page?: PageCopy | undefined } = {},
+    { showsNames = false, invitation, language, page }: LinkOptions = {},
   ): Promise<GuestLink | LinkRefusal> {
     const { mailbox } = this.#sources;
     await mailbox.catchUp();
@@ -186,6 +187,8 @@ export class GuestService implements Service {
       id,
       documentId,
       showsNames,
+      invitation,
+      language,
       secret,
       ending,
       lockMark: lockMarkOf(this.#runtime.replica.gate),

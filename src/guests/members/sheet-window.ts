@@ -17,13 +17,16 @@ export interface Extent {
   /** Past slots fill the window up, and receipts keep a guest's last bookings. */
   readonly hasPast: boolean;
   readonly hasNames: boolean;
+  readonly hasReplies?: true;
 }
 
 /** From the most to the least. A view has the first that fits. */
-export function extents(): Extent[] {
+export function extents(sharesReplies: boolean): Extent[] {
   const sizes = [1, 2, 4, 8].map(divisor => Math.ceil(guestLimits.slots / divisor));
+  const whole = { slots: guestLimits.slots, hasPast: true, hasNames: true };
   return [
-    { slots: guestLimits.slots, hasPast: true, hasNames: true },
+    ...(sharesReplies ? [{ ...whole, hasReplies: true } as const] : []),
+    whole,
     ...sizes.map(slots => ({ slots, hasPast: false, hasNames: true })),
     ...[...sizes, 0].map(slots => ({ slots, hasPast: false, hasNames: false })),
   ];

@@ -6,15 +6,16 @@ import {
   ownersOf,
   readBookings,
   turnAfter,
-  withdrawWish,
   type Bookable,
   type BookingSheet,
   type Decisions,
+  type Wish,
 } from '../../bookings/booking-sheet.ts';
 import { clashingWishes } from '../../bookings/clashes.ts';
 import { conflictsIn } from '../../bookings/conflicts.ts';
 import { rivalsAhead, undecided } from '../../bookings/forecast.ts';
-import { closingOf, questionOf } from '../../bookings/sign-up.ts';
+import { closingOf, questionOf, sharesReplies } from '../../bookings/sign-up.ts';
+import { joinWaitingList, readWaiters, singleAttemptOf, singleEntryOf } from '../../bookings/waiting-list.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { formerTitle, recordAgreed } from '../../workspace/model/agreed.ts';
 import { limitOf } from '../../workspace/model/allowance.ts';
@@ -25,7 +26,14 @@ import { nodeHashOf, requestKeyOf, type GuestRequest } from '../answer.ts';
 import { guestLimits } from '../limits.ts';
 import type { Receipt, ReceivedRequest, RequestState, SheetContent, Slot } from '../view.ts';
 import type { SignedAnswer } from '../sealed-answer.ts';
-import { wishNameOf } from './guest-requests.ts';
+import {
+  isRequestWithdrawn,
+  isStored,
+  replyReader,
+  storedRequestsOf,
+  wishNameOf,
+  withdrawRequest,
+} from './guest-requests.ts';
 import { formerTitleIn, itemIdsOf, itemOf, type ViewLookup } from './items.ts';
 import { copyName, plainName, profileOf, readGuest, type Guest } from './records.ts';
 import { expiryFinder, extents, windowOf, type Extent } from './sheet-window.ts';
@@ -36,6 +44,8 @@ const limitPerGuest = (document: Document): number =>
 
 /** How many more requests guests can make, under each limit on all of them (GUEST13). */
 function roomIn(
+  document: Document,
+  documentId: DocumentId,
   { bookables, wishes }: BookingSheet,
   decisions: Decisions,
   nowMs: number,
@@ -43,9 +53,15 @@ function roomIn(
   const coming = new Set(bookables.flatMap(slot => (isPast(slot, nowMs) ? [] : slot.resource)));
   const all = wishes.filter(({ deviceId }) => isGuestId(deviceId));
   const open = all.filter(wish => coming.has(wish.resource) && isOpen(wish, decisions));
+  // One that has moved up counts as its wish.
+  const entries = readWaiters(document, documentId).filter(({ name }) => {
+    const wish = singleAttemptOf(name);
+    return wish !== undefined && !document.map('wishes').has(wish);
+  });
+  const waiting = entries.filter(({ resource, hasLeft }) => coming.has(resource) && !hasLeft);
   return {
-    requests: guestLimits.requests - all.length,
-    requestsOpen: guestLimits.requestsOpen - open.length,
+    requests: guestLimits.requests - all.length - entries.length,
+    requestsOpen: guestLimits.requestsOpen - open.length - waiting.length,
   };
 }
 
@@ -65,8 +81,7 @@ export function sheetTitleRecorder(
       // A deleted slot gets its wish only when it is restored, perhaps under another title.
       const former = slot && (formerTitleIn(view, slot) ?? deleted.find(one => one === slot)?.title);
       const name = wishNameOf(signed, request);
-      if (former !== undefined && !document.map('wishes').has(name))
-        recordAgreed(document, slot?.id, name, former);
+      if (former !== undefined && !isStored(document, name)) recordAgreed(document, slot?.id, name, former);
     }
   };
 }
@@ -95,10 +110,9 @@ export function keptWishFinder(
         (request.since > (receipt?.revision ?? 0) || listed.has(requestKeyOf(request))) && !wasOver(request),
     );
     const known = new Set([...seen, ...answer.requests].map(request => wishNameOf({ id }, request)));
-    const wishes = document.map('wishes');
-    return wishes
-      .keys()
-      .filter(name => name.startsWith(id) && !known.has(name) && wishes.map(name).get('withdrawn') !== true);
+    return storedRequestsOf(document, id).filter(
+      name => !known.has(name) && !isRequestWithdrawn(document, name),
+    );
   };
 }
 
@@ -111,7 +125,7 @@ export interface NewWish {
   readonly add: () => void;
 }
 
-/** Returns the edit that withdraws the wishes which a guest's answer lacks, and lists those that are to be added. */
+/** Returns the edit that withdraws the requests which a guest's answer lacks, and lists those that are to be added. */
 export function wishReconciler(
   document: Document,
   documentId: DocumentId,
@@ -122,10 +136,19 @@ export function wishReconciler(
   const { bookables, wishes } = sheet;
   const slots = new Map(bookables.flatMap(slot => itemIdsOf(slot).map(id => [id, slot] as const)));
   const byNode = new Map([...slots].map(([id, slot]) => [nodeHashOf(id), slot]));
-  let room = Math.min(...Object.values(roomIn(sheet, decisions, nowMs)));
+  let room = Math.min(...Object.values(roomIn(document, documentId, sheet, decisions, nowMs)));
   let nextTurn = turnAfter(wishes, decisions, 0) ?? 0;
+  const entries = readWaiters(document, documentId).flatMap(
+    ({ name: entry, deviceId, resource, hasLeft }) => {
+      const name = singleAttemptOf(entry);
+      return name === undefined || document.map('wishes').has(name)
+        ? []
+        : { name, deviceId, resource, isWithdrawn: hasLeft };
+    },
+  );
+  const stored = [...wishes, ...entries];
   return guest => {
-    const own = wishes.filter(({ deviceId }) => deviceId === guest.id);
+    const own = stored.filter(({ deviceId }) => deviceId === guest.id);
     const asked = new Map(guest.requests.map(request => [wishNameOf(guest, request), request]));
     copyName(
       document,
@@ -137,17 +160,15 @@ export function wishReconciler(
       guest.kept?.includes(name) ??
       bookables.some(slot => slot.resource === resource && isPast(slot, guest.receivedMs));
     for (const { name, isWithdrawn, resource } of own)
-      if (!isWithdrawn && !asked.has(name) && !isKept(name, resource)) withdrawWish(document, name);
+      if (!isWithdrawn && !asked.has(name) && !isKept(name, resource)) withdrawRequest(document, name);
     // A clock that is behind must not count a regular's past bookings. An organiser's limit trusts no guest's clock.
     const countedFromMs = limitOf(document) > 0 ? nowMs : Math.max(nowMs, guest.atMs ?? 0);
     const isComing = ({ item }: GuestRequest): boolean => {
       const slot = byNode.get(nodeHashOf(item));
       return slot !== undefined && !isPast(slot, countedFromMs);
     };
-    const absent = [...asked].filter(([name]) => !document.map('wishes').has(name));
-    const counted = [...asked].filter(
-      ([name, request]) => document.map('wishes').has(name) && isComing(request),
-    );
+    const absent = [...asked].filter(([name]) => !isStored(document, name));
+    const counted = [...asked].filter(([name, request]) => isStored(document, name) && isComing(request));
     let allowed = limitPerGuest(document) - counted.length;
     const added: NewWish[] = [];
     for (const [name, request] of absent) {
@@ -161,16 +182,18 @@ export function wishReconciler(
       const add = (): void => {
         const turn = Math.max(wallMs, nextTurn);
         nextTurn = turn + 1;
-        addWish(document, {
-          ...profileOf(guest),
-          deviceId: guest.id,
-          bookable,
-          place,
-          wallMs,
-          turn: turn === wallMs ? undefined : turn,
-          waitsForTickets: true,
-          random: name,
-        });
+        const author = { ...profileOf(guest), deviceId: guest.id };
+        if (request.waits) joinWaitingList(document, bookable, { ...author, wallMs: turn }, name);
+        else
+          addWish(document, {
+            ...author,
+            bookable,
+            place,
+            wallMs,
+            turn: turn === wallMs ? undefined : turn,
+            waitsForTickets: true,
+            random: name,
+          });
         recordAgreed(document, bookable.id, name, formerTitle(document, bookable.id, name) ?? bookable.title);
       };
       added.push({ wallMs, add });
@@ -196,29 +219,44 @@ export function* showSheet(
   const conflicts = conflictsIn(document, documentId, [], resource => decisions.owners(resource));
   const byNode = slotsByNode(sheet.bookables);
   const deleted = new Map(sheet.deleted.map(slot => [nodeHashOf(itemOf(slot).id), slot]));
-  const slotItemOf = (slot: Bookable, hasNames: boolean): Slot => {
+  const positions = new Map<string, number>();
+  const waitingCounts = new Map<string, number>();
+  for (const { name, resource } of waiters) {
+    const position = (waitingCounts.get(resource) ?? 0) + 1;
+    waitingCounts.set(resource, position);
+    positions.set(name, position);
+  }
+  const isSharing = sharesReplies(document);
+  const replyTo = replyReader(document);
+  /** GUEST20. */
+  const sharedReplyOf = ({ name, isWithdrawn }: Wish): string => {
+    const { text, isShared } = replyTo(name);
+    return isShared && !isWithdrawn ? text : '';
+  };
+  const slotItemOf = (slot: Bookable, hasNames: boolean, hasReplies: boolean): Slot => {
     const owners = ownersOf(decisions, slot);
-    const booked = hasNames ? [...confirmedOf(decisions, slot, name => wishes.get(name)).values()] : [];
+    const confirmed =
+      hasNames || hasReplies ? confirmedOf(decisions, slot, name => wishes.get(name)).values() : [];
+    const booked = [...confirmed].flatMap(name => wishes.get(name) ?? []);
+    const replies = hasReplies ? booked.map(sharedReplyOf) : [];
+    const waiting = waitingCounts.get(slot.resource);
     return {
       ...itemOf(slot),
       places: slot.places,
       // Free places go to the waiting list first.
-      free: Math.max(
-        0,
-        slot.places - owners.size - waiters.filter(({ resource }) => resource === slot.resource).length,
-      ),
+      free: Math.max(0, slot.places - owners.size - (waiting ?? 0)),
       ...(slot.kind === 'seats' && { takenSeats: [...owners.keys()].sort((a, b) => a - b) }),
-      names: booked
-        .flatMap(name => wishes.get(name) ?? [])
-        .map(({ deviceId, who }) => plainName(deviceId, who)),
+      names: hasNames ? booked.map(({ deviceId, who }) => plainName(deviceId, who)) : [],
+      ...(replies.some(Boolean) && { replies: hasNames ? replies : replies.filter(Boolean) }),
+      waiting,
     };
   };
   const clashing = clashingWishes(sheet.bookables, decisions, name => wishes.get(name));
   /** GUEST7. */
   const stateOf = (name: string): RequestState => {
     const decided = decisions.wish(name)?.type;
-    if (!wishes.has(name)) return 'refused';
-    if (wishes.get(name)?.isWithdrawn === true || decided === 'cancelled') return 'cancelled';
+    if (!wishes.has(name) && !document.map('waiting').has(singleEntryOf(name))) return 'refused';
+    if (isRequestWithdrawn(document, name) || decided === 'cancelled') return 'cancelled';
     if (clashing.has(name)) return 'conflict';
     if (conflicts.some(({ wish, owner }) => wish === name || owner === name)) return 'conflict';
     return decided === 'confirmed' || decided === 'taken' ? decided : 'received';
@@ -240,14 +278,16 @@ export function* showSheet(
       place: request.place,
       since: request.since,
       state: isStuck ? 'refused' : state,
+      waits: request.waits,
       ahead: waiting && rivalsAhead(line, waiting),
+      position: positions.get(singleEntryOf(name)),
       was: slot
         ? formerTitle(document, slot.id, name, slot.title)
         : gone && (formerTitle(document, gone.id, name) ?? gone.title),
       ...(shownAs !== request.item && { shownAs }),
     };
   };
-  const room = roomIn(sheet, decisions, nowMs);
+  const room = roomIn(document, documentId, sheet, decisions, nowMs);
   const shownAt = (extent: Extent): Shown => {
     const { offered, reach } = windowOf(sheet.bookables, extent, nowMs);
     const expiredOf = expiryFinder(guests, extent, nowMs);
@@ -258,8 +298,10 @@ export function* showSheet(
           guest.requests.flatMap(request => slotOf(request) ?? []),
         ),
       );
+      // Nobody moves up in a slot that is over.
+      const isUndecided = (name: string): boolean => wishes.has(name) && stateOf(name) === 'received';
       return guest.requests.filter(
-        request => !expired.has(slotOf(request)) || stateOf(wishNameOf(guest, request)) === 'received',
+        request => !expired.has(slotOf(request)) || isUndecided(wishNameOf(guest, request)),
       );
     };
     const listed = new Map(guests.map(guest => [guest, listedFor(guest)]));
@@ -277,11 +319,14 @@ export function* showSheet(
         kind: 'sheet',
         limit: limitPerGuest(document),
         items: published.map(slot => ({
-          ...slotItemOf(slot, showsNames && extent.hasNames),
+          ...slotItemOf(slot, showsNames && extent.hasNames, extent.hasReplies === true),
           ...(!offered.has(slot) && { isOutside: true }),
         })),
         description: descriptionOf(document) || undefined,
         question: questionOf(document) || undefined,
+        sharesReplies: isSharing || undefined,
+        lacksReplies: (isSharing && !extent.hasReplies) || undefined,
+        hasWaitingLists: true,
         isClosed: closingOf(document) && true,
         reach,
         lacksNames: (showsNames && !extent.hasNames) || undefined,
@@ -295,5 +340,5 @@ export function* showSheet(
       }),
     };
   };
-  for (const extent of extents()) yield shownAt(extent);
+  for (const extent of extents(isSharing)) yield shownAt(extent);
 }

@@ -93,6 +93,8 @@ export function viewOf(source: ViewSource): { readonly view: View; readonly unfi
     subject: subjectOf(link.documentId),
     inboxKey: toHex(curves.sealingKeyOf(inboxSecretOf(secret))),
     title: withoutInvitations(title),
+    invitation: link.invitation && withoutInvitations(link.invitation),
+    language: link.language,
     showsNames: link.showsNames,
     isFull: !hasRoom(document),
     content: { kind: 'paused' },

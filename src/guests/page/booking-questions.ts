@@ -37,7 +37,9 @@ export async function askBeforeBooking(
   const check = ({ target }: Event): void => {
     const field = target as HTMLInputElement;
     field.setCustomValidity(
-      field.value === '' || client.fitsReply(name, field.value) ? '' : words().replyTooLong,
+      field.value === '' || client.fitsReply(name, { text: field.value, isShared: false })
+        ? ''
+        : words().replyTooLong,
     );
   };
   const { choice, fields } = await showDialog(

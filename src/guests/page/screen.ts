@@ -111,7 +111,7 @@ export class GuestScreen {
     const reply = await askBeforeBooking(this.#client, content, name, slot);
     if (reply === undefined) return;
     this.#justAsked = this.#formTop < 0 ? slot : undefined;
-    await this.#send(() => this.#client.book(name, slot.id, place, reply));
+    await this.#send(() => this.#client.book(name, slot.id, place, { text: reply, isShared: false }));
   }
   async #cancel(person: GuestPerson, request: ShownRequest, title: string): Promise<void> {
     if (await askBeforeCancelling(nameOf(this.#client, person), title))

@@ -5,6 +5,7 @@ import { readBookings } from '../../bookings/booking-sheet.ts';
 import { slotEdits } from '../../bookings/dated-slots.ts';
 import type { GuestClient } from '../../guests/client.ts';
 import { stands } from '../../guests/person.ts';
+import type { Answerable } from '../../guests/members/intake.ts';
 import { readGuestLinks, type GuestLink } from '../../guests/members/links.ts';
 import { readGuests } from '../../guests/members/records.ts';
 import { datedTitle, type Dated } from '../../base/time-span.ts';
@@ -42,6 +43,23 @@ export function addGuestDocuments({ catalogue, runtime }: Member, places = 2): v
     addDocument(document, pollId, 'poll', 'Party');
     addDocument(document, shiftsId, 'bookings', 'Shifts');
   });
+}
+
+export function targetOf(
+  { runtime, decisions }: Member,
+  kind: Answerable['kind'],
+  documentId: DocumentId,
+): Answerable {
+  const values = runtime.documents.valuesOf(documentId);
+  const transact = (edit: () => unknown): void => values.transact(() => void edit());
+  return {
+    kind,
+    documentId,
+    document: values.document,
+    transact,
+    decisions,
+    nowMs: runtime.platform.clock.wallMs(),
+  };
 }
 
 interface SentLink extends GuestLink {

@@ -13,6 +13,7 @@ import { planFamilies, runFamilies } from './families.ts';
 import { planLessons, runLessons } from './lessons.ts';
 import { planMischief, runMischief } from './undoing/mischief.ts';
 import { planClash, runClash } from './undoing/clash.ts';
+import { planPotluck, runPotluck } from './potluck.ts';
 import { planSeason, runSeason } from './season.ts';
 import { planSignUps, runSignUps } from './sign-ups.ts';
 import type { Outcome } from '../checker.ts';
@@ -51,6 +52,7 @@ const acts = [
   inSteps(planMischief, runMischief),
   inSteps(planClash, runClash),
   inSteps(planSeason, runSeason),
+  inSteps(planPotluck, runPotluck),
 ];
 
 export const yearScenario: AsyncScenario = {
@@ -72,6 +74,8 @@ export const yearScenario: AsyncScenario = {
       'windowChecks',
       'seasonWrongClocks',
       'releasedTickets',
+      'guestsMovedUp',
+      'sharedReplyChecks',
     ),
     ...fromSeeds(
       100,

@@ -3,12 +3,11 @@
  * people who phone, remove some, and erase the history (BOOK6, GUEST20, GUEST21).
  */
 import { assert, assertNever } from '../../base/assert.ts';
-import type { DeviceId, DocumentId } from '../../base/ids.ts';
+import type { DeviceId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { deviceOf, readBookings } from '../../bookings/booking-sheet.ts';
 import { closingKey, closingOf, closingValue } from '../../bookings/sign-up.ts';
 import { isLate, replyOf, wishNameOf } from '../../guests/members/guest-requests.ts';
-import type { Answerable } from '../../guests/members/intake.ts';
 import { itemOf } from '../../guests/members/items.ts';
 import { answerFor, bookFor } from '../../guests/members/on-behalf.ts';
 import { readGuest } from '../../guests/members/records.ts';
@@ -17,7 +16,7 @@ import { readPoll } from '../../workspace/model/poll.ts';
 import { must } from '../checker.ts';
 import { diskOf } from './erasures.ts';
 import { itemsOf, openAsGuest } from './guest.ts';
-import { addGuestDocuments, pollId, shiftsId } from './guests.ts';
+import { addGuestDocuments, pollId, shiftsId, targetOf } from './guests.ts';
 import { Member } from './member.ts';
 import { pick, storyOf, weighted, type Story } from './steps.ts';
 import { eventually } from './violation.ts';
@@ -45,23 +44,6 @@ export function planSignUps(seed: string): SignUpsPlan {
     pauseMs: random.below(pick(random, [50, 500, 4000])),
   }));
   return { seed, steps };
-}
-
-function targetOf(
-  { runtime, decisions }: Member,
-  kind: Answerable['kind'],
-  documentId: DocumentId,
-): Answerable {
-  const values = runtime.documents.valuesOf(documentId);
-  const transact = (edit: () => unknown): void => values.transact(() => void edit());
-  return {
-    kind,
-    documentId,
-    document: values.document,
-    transact,
-    decisions,
-    nowMs: runtime.platform.clock.wallMs(),
-  };
 }
 
 class SignUps {
@@ -138,7 +120,10 @@ class SignUps {
         return;
       case 'bookFor': {
         const slot = readBookings(document, shiftsId).bookables.at(-1);
-        this.#replies.set((slot && bookFor(sheet, entry, slot, 0, reply)) ?? name, reply);
+        this.#replies.set(
+          (slot && bookFor(sheet, entry, slot, 0, { text: reply, isShared: false })) ?? name,
+          reply,
+        );
         this.#count('bookingsForOthers');
         return;
       }
@@ -160,7 +145,7 @@ class SignUps {
     const guest = { id: page.person.id as DeviceId };
     if (page.isSignUpClosed) this.#count('closedChecks');
     if (kind === 'book') {
-      const isSent = await page.book(name, itemsOf(page).at(-1) ?? '', 0, reply);
+      const isSent = await page.book(name, itemsOf(page).at(-1) ?? '', 0, { text: reply, isShared: false });
       must(
         isSent !== page.isSignUpClosed,
         'closing stops new requests',

@@ -15,7 +15,7 @@ export function tidyGuests(editor: Editor, catalogueId: DocumentId): void {
       id => isId(id) && ['poll', 'bookings'].includes(entries.map(id).get('kind') as string),
     ) as DocumentId[];
   for (const id of new Set([...links.map(({ documentId }) => documentId), ...answerable]))
-    for (const map of ['guests', 'names', 'wishes'])
+    for (const map of ['guests', 'names', 'wishes', 'waiting'])
       for (const key of editor.documents.document(id).map(map).keys()) tidyGuestEntry(editor, id, map, key);
 }
 
@@ -37,6 +37,6 @@ export function tidyGuestEntry(
   editor.transact(id, document => {
     if (map === 'guests') deleteSuperseded(document, guest.id);
     if (map === 'names') document.map(map).set(key, [who, colour]);
-    if (map === 'wishes') document.map(map).map(key).set('who', [who, colour]);
+    if (map === 'wishes' || map === 'waiting') document.map(map).map(key).set('who', [who, colour]);
   });
 }

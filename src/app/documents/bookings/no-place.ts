@@ -4,7 +4,7 @@ import type { DeviceId } from '../../../base/ids.ts';
 import type { Bookable, BookingSheet, Decisions } from '../../../bookings/booking-sheet.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { nodeHashOf } from '../../../guests/answer.ts';
-import { guestOf, wishNameOf } from '../../../guests/members/guest-requests.ts';
+import { guestOf, isStored, wishNameOf } from '../../../guests/members/guest-requests.ts';
 import { itemOf } from '../../../guests/members/items.ts';
 import { profileOf, readGuests } from '../../../guests/members/records.ts';
 import type { Directory } from '../../../workspace/model/people.ts';
@@ -23,7 +23,7 @@ export interface Miss {
 export function refusedGuests(document: Document, { bookables, deleted }: BookingSheet): Miss[] {
   return readGuests(document).flatMap(guest =>
     guest.requests
-      .filter(request => !document.map('wishes').has(wishNameOf(guest, request)))
+      .filter(request => !isStored(document, wishNameOf(guest, request)))
       .map(({ item }) => ({
         deviceId: guest.id,
         who: profileOf(guest).who,

@@ -1,5 +1,6 @@
 /** A sheet's question and its closing, on the members' screen. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { noReply, type SheetReply } from '../../../base/sheet-reply.ts';
 import type { Wish } from '../../../bookings/booking-sheet.ts';
 import {
   closingKey,
@@ -7,46 +8,75 @@ import {
   closingValue,
   questionLengthMax,
   questionOf,
+  sharedQuestionKey,
+  sharesReplies,
 } from '../../../bookings/sign-up.ts';
 import { guestLimits } from '../../../guests/limits.ts';
 import { isLate, replyOf } from '../../../guests/members/guest-requests.ts';
 import { askFor } from '../../../ui/ask.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
-import { setValue } from '../../../workspace/model/edits.ts';
+import { setValue, type Edit } from '../../../workspace/model/edits.ts';
 import type { Editing } from '../editing.ts';
 import { words } from './words.ts';
 
-export function replyField({ values }: Editing): TemplateResult | typeof nothing {
-  const question = questionOf(values.document);
+export function replyField({ values: { document } }: Editing): TemplateResult | typeof nothing {
+  const question = questionOf(document);
   if (question === '') return nothing;
+  // The hidden field records what this form has said, whatever the sheet says by the time it is sent.
+  const notice = html`<input type="hidden" name="told" />
+    <p id="told" class="whole">${words.question.told}</p>`;
+  const isShared = sharesReplies(document);
   return html`<label class="whole"
-    >${question}<input name="reply" dir="auto" autocomplete="off" maxlength=${guestLimits.replyLength}
-  /></label>`;
+      >${question}<input
+        name="reply"
+        dir="auto"
+        autocomplete="off"
+        aria-describedby=${isShared ? 'told' : nothing}
+        maxlength=${guestLimits.replyLength} /></label
+    >${isShared ? notice : nothing}`;
 }
-export const replyIn = (form: FormData): string => (form.get('reply') as string | null) ?? '';
+export const replyIn = (form: FormData): SheetReply => ({
+  text: (form.get('reply') as string | null) ?? '',
+  isShared: form.has('told'),
+});
 
 /** Calls `book` at once if the sheet has no question, and not at all if the person goes back. */
-export function withReply(editing: Editing, book: (reply: string) => void): void {
+export function withReply(editing: Editing, book: (reply: SheetReply) => void): void {
   const field = replyField(editing);
-  if (field === nothing) book('');
+  if (field === nothing) book(noReply);
   else void askFor(words.question.asking, field).then(form => form && book(replyIn(form)));
 }
 
+const settingQuestion =
+  (question: string, isShared: boolean): Edit =>
+  document => {
+    const undo = settingQuestion(questionOf(document), sharesReplies(document));
+    const changes = [
+      setValue(undefined, 'question', question)(document),
+      setValue(undefined, sharedQuestionKey, isShared ? question : null)(document),
+    ];
+    return changes.some(Boolean) ? undo : undefined;
+  };
+
 async function askQuestion(editing: Editing): Promise<void> {
-  const { setting, field, example } = words.question;
+  const { setting, field, example, share } = words.question;
+  const { document } = editing.values;
   const form = await askFor(
     setting,
     html`<label class="whole"
-      >${field}<input
-        name="question"
-        dir="auto"
-        autocomplete="off"
-        maxlength=${questionLengthMax}
-        placeholder=${example}
-        value=${questionOf(editing.values.document)}
-    /></label>`,
+        >${field}<input
+          name="question"
+          dir="auto"
+          autocomplete="off"
+          maxlength=${questionLengthMax}
+          placeholder=${example}
+          value=${questionOf(document)}
+      /></label>
+      <label class="tick whole"
+        ><input type="checkbox" name="shared" ?checked=${sharesReplies(document)} />${share}</label
+      >`,
   );
-  if (form !== undefined) editing.apply(setValue(undefined, 'question', form.get('question') as string));
+  if (form !== undefined) editing.apply(settingQuestion(form.get('question') as string, form.has('shared')));
 }
 
 export function signUpItems(editing: Editing): MenuItem[] {

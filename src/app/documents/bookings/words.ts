@@ -113,11 +113,13 @@ export const words = {
     menu: t('bookings.question.menu', 'Ask a question…'),
     field: t('bookings.question.field', 'Question'),
     example: t('bookings.question.example', 'What will you bring?'),
+    share: t('bookings.question.share', 'Show new replies to guests too'),
+    told: t('bookings.question.told', 'Everyone with the guest link can see this reply.'),
     setting: {
       title: t('bookings.question.setting.title', 'Ask a question with each booking'),
       text: t(
         'bookings.question.setting.text',
-        'Replying is optional, and only members see the replies. Leave it empty to ask nothing.',
+        'Replying is optional, and members see the replies. Leave it empty to ask nothing.',
       ),
       no: t('bookings.question.setting.no', 'Cancel'),
       yes: t('bookings.question.setting.yes', 'Save'),

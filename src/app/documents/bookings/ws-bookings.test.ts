@@ -436,7 +436,7 @@ test('the CSV has a row for each confirmed booking, and replies stay text', () =
     [2, 'Cy', 'Tea, cake'],
   ] as const) {
     const wish = wishOf(device(place), who, place, bus, place);
-    values.transact(document => setMemberReply(document, wish, reply));
+    values.transact(document => setMemberReply(document, wish, { text: reply, isShared: false }));
     owns(bus, place, wish);
     session.group.wishes.set(wish, { type: 'confirmed', place });
   }

@@ -7,6 +7,7 @@ import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import type { DeviceId } from '../../../base/ids.ts';
+import type { SheetReply } from '../../../base/sheet-reply.ts';
 import { closingOf, memberReplyOf, setMemberReply } from '../../../bookings/sign-up.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { descriptionField } from '../description.ts';
@@ -156,7 +157,7 @@ export class WsBookings extends DocumentScreen {
    * Several places are one joint booking. Undoing a request cancels it. Undoing that asks again, and
    * someone else may have been quicker.
    */
-  #asking(chosen: readonly Chosen[], isHeld: boolean, reply: string, name?: string): Edit {
+  #asking(chosen: readonly Chosen[], isHeld: boolean, reply: SheetReply, name?: string): Edit {
     return document => {
       if (closingOf(document) !== undefined) return undefined;
       const { deviceId, name: who, colour } = selfOf(this.session);

@@ -79,6 +79,7 @@ const limits: Record<string, () => Promise<void> | void> = {
   'a title': field(titleLengthMax),
   'a member’s name': field(nameLengthMax),
   'a guest’s name': field(guestLimits.nameLength),
+  'the line that says who invites guests': field(guestLimits.invitationLength),
   'a sheet’s question, and a reply': field(questionLengthMax),
   'a description': field(descriptionLengthMax),
   'a comment': field(commentLengthMax),

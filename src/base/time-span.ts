@@ -131,6 +131,10 @@ export function groupDuplicates<T extends { readonly when?: Dated | undefined }>
   return [...groups.values()];
 }
 
+/** False if either has no time. */
+export const isOverlapping = (a: TimeSpan | undefined, b: TimeSpan | undefined): boolean =>
+  a !== undefined && b !== undefined && a.startMs < b.endMs && b.startMs < a.endMs;
+
 /** The pairs that offer one thing at times that overlap. Duplicates are left to `groupDuplicates`. */
 export function overlapsAmong<T>(items: readonly T[], whenOf: (item: T) => Dated | undefined): [T, T][] {
   const dated = items.flatMap(item => {

@@ -69,13 +69,14 @@ function club(places = 1) {
           random: new Uint8Array(8).fill(count),
         }),
       ),
-    wait: (session: SpaceSession, who: string) =>
+    /** `wish`: the name of a guest's single attempt. */
+    wait: (session: SpaceSession, who: string, wish?: string) =>
       run(session, document =>
         joinWaitingList(
           document,
           sheet(session).bookables[0]!,
           person(session, who),
-          new Uint8Array(7).fill(count),
+          wish ?? new Uint8Array(7).fill(count),
         ),
       ),
     promote: (session: SpaceSession, wallMs = 0) => {
@@ -136,6 +137,20 @@ test('who loses the freed place to a quicker booking stays first in line', () =>
   run(ana, document => withdrawWish(document, quick));
   for (const step of [submit, promote, submit]) step(ana);
   expect([owners(), waiting()]).toEqual([['Cleo'], ['Dev']]);
+});
+
+test('[BOOK8] a single attempt has the name it was given, and is not spent on a place that an earlier request gets', () => {
+  const { ana, offer, book, wait, promote, submit, owners, waiting, run, group } = club();
+  offer();
+  const wish = `${ana.deviceId}.0123456789abcd00`;
+  const earlier = book(ana, 'Early');
+  wait(ana, 'Guest', wish);
+  wait(ana, 'Cleo');
+  for (const step of [promote, submit, promote, submit]) step(ana);
+  expect([owners(), waiting()]).toEqual([['Early'], ['Guest', 'Cleo']]);
+  run(ana, document => withdrawWish(document, earlier));
+  for (const step of [submit, promote, submit]) step(ana);
+  expect([group.wish(wish)?.type, waiting()]).toEqual(['confirmed', ['Cleo']]);
 });
 
 test('leaving the list while another device promotes the entry passes the place on', () => {

@@ -154,6 +154,9 @@ export class GuestClient {
       this.isSignUpClosed || this.exhausted ? undefined : withRequest(person, { ...request, view }, reply),
     );
   }
+  rename(name: string, person: GuestPerson): Promise<boolean> {
+    return this.#change(person, name, () => (person.isOutOfChanges ? undefined : {}));
+  }
   cancel(name: string, request: GuestRequest, person = this.person): Promise<boolean> {
     return this.#change(person, name, () => {
       const requests = person.requests.filter(

@@ -16,7 +16,7 @@ import type { GuestClient } from './client.ts';
 import { forecastOf } from './forecast.ts';
 import { guestLimits } from './limits.ts';
 import { replyOf } from './members/guest-requests.ts';
-import { entryOf } from './members/links.ts';
+import { entryOf, invitationOf } from './members/links.ts';
 import { readGuests, sharedNames } from './members/records.ts';
 import { claim, linkBy } from '../sim/year/newcomers.ts';
 import { Rights } from '../sim/year/rights.ts';
@@ -687,3 +687,62 @@ test('a view is not called published if the document changed while it was on its
     await pia.refresh();
     expect(JSON.stringify(pia.view)).toContain('Late');
   }));
+
+test(
+  '[GUEST23] a freed place goes to the first who waits, although a request for it comes in the same round',
+  rest,
+  () =>
+    withLink(shiftsId, async ({ ana, world, link, pia, settle }) => {
+      const [quin, ravi, sol] = [
+        await openAsGuest(world, link),
+        await openAsGuest(world, link),
+        await openAsGuest(world, link),
+      ];
+      await book(pia, 0);
+      await quin.wait('Quin', itemsOf(quin)[0]!);
+      await ravi.wait('Ravi', itemsOf(ravi)[0]!);
+      await settle(quin, ravi);
+      const lineOf = () =>
+        [quin, ravi].flatMap(({ requests }) =>
+          requests.map(({ state, position }) => [state, position].join()),
+        );
+      expect(lineOf()).toEqual(['received,1', 'received,2']);
+      await ana.runtime.close();
+      await pia.cancel('Pia', pia.requests[0]!);
+      await book(sol, 0, 'Sol');
+      // An older page repeats a request without its mark.
+      ravi.person.remember({
+        ...ravi.answer,
+        revision: 2,
+        requests: ravi.requests.map(one => ({ ...one, waits: undefined })),
+      });
+      await ravi.refresh();
+      await ana.visit();
+      await settle(quin, ravi, sol);
+      expect([lineOf(), statesOf(sol)]).toEqual([['confirmed,', 'received,1'], ['taken']]);
+
+      removeAll(ana, shiftsId);
+      expect((await ana.runtime.locks.eraseHistory('Ana')).ok).toBe(true);
+      await world.sleep(roundsMs);
+      expect(await diskOf(ana)).not.toMatch(/Quin|Ravi/);
+    }),
+);
+
+test('[GUEST24] a view has the maker’s name only within the line that she has approved', rest, () =>
+  withLink(shiftsId, async ({ ana, world, pia }) => {
+    const shownWith = async (line: string) =>
+      (
+        await openAsGuest(
+          world,
+          await linkTo(ana, pollId, { invitation: invitationOf(line, 'Ana'), language: 'de' }),
+        )
+      ).view;
+    expect([pia.view?.invitation, pia.view?.language]).toEqual([undefined, undefined]);
+    expect(await shownWith(' Ana invites you ')).toMatchObject({
+      invitation: { line: 'Ana invites you', name: 'Ana' },
+      language: 'de',
+    });
+    for (const line of ['The club invites you', ' '])
+      expect(JSON.stringify(await shownWith(line))).not.toContain('Ana');
+  }),
+);

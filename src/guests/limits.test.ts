@@ -4,7 +4,6 @@
  * src/app/limits.test.ts has those that need a browser. Those that need a server or other constants are in
  * `rooms.test.ts` and `mailboxes.test.ts` of the signaling server, `crowded.test.ts` and `many-devices.test.ts`.
  */
-import { noReply } from '../base/sheet-reply.ts';
 import { expect, onTestFinished, test } from 'vitest';
 import { firstPageIdOf, type DocumentId } from '../base/ids.ts';
 import { mailboxPartsMax, resourcesMax, wishesMax } from '../base/limits.ts';
@@ -26,6 +25,8 @@ import { nobleCrypto } from '../sync/crypto.ts';
 import { addAnswer, pollTree, readPoll } from '../workspace/model/poll.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { GuestClient } from './client.ts';
+import { noReply } from '../base/sheet-reply.ts';
+import { sharedQuestionKey } from '../bookings/sign-up.ts';
 import { guestLimits } from './limits.ts';
 import { readGuests } from './members/records.ts';
 
@@ -204,6 +205,46 @@ const limits: Record<string, () => Promise<unknown>> = {
     expect(sheetIn(pia).reach?.more).toBe(403 - guestLimits.slots / 2);
     await expectCancellable(club, 1);
   }),
+
+  'what guests see of shared replies': withLink(shiftsId, {}, async club => {
+    const { world, pia, settle, edit } = club;
+    const confirmed = () => sheetIn(pia).items.find(({ names }) => names.length > 0);
+    edit(({ root }) => ['question', sharedQuestionKey].forEach(key => root.set(key, 'Dish?')));
+    const replies = Array.from({ length: 5 }, () => noise(world, guestLimits.replyLength));
+    for (const text of replies) await book(pia, { text, isShared: true });
+    await settle();
+    expect(confirmed()?.replies).toEqual(replies);
+    // Each further slot takes less room than the replies.
+    const times = boatTimes(0, 400).map(when => ({ ...when, label: noise(world, 150) }));
+    for (let count = 0, step = 300; !sheetIn(pia).lacksReplies; count += step, step = 2) {
+      for (const change of slotEdits(times.slice(count, count + step), 1, true)) edit(change);
+      await settle();
+    }
+    expect([confirmed()?.names.length, confirmed()?.replies, sheetIn(pia).reach]).toEqual([
+      5,
+      undefined,
+      undefined,
+    ]);
+    expect(pia.requests.map(request => pia.person.replyTo(request).text)).toEqual(replies);
+    await expectCancellable(club, 5);
+  }),
+
+  'coming bookings of all guests, with waiting lists': withLink(
+    shiftsId,
+    { requestsOpen: 2 },
+    async ({ pia, settle, open }) => {
+      const quin = await open();
+      const [item = ''] = itemsOf(pia);
+      await quin.book('Quin', item);
+      await pia.wait('Pia', item);
+      await pia.wait('Pia', item);
+      await settle();
+      expect([statesOf(pia), pia.exhausted]).toEqual([['received', 'refused'], 'requestsOpen']);
+      expect(await pia.cancel('Pia', pia.requests[0]!)).toBe(true);
+      await settle();
+      expect([statesOf(pia), pia.exhausted]).toEqual([[], undefined]);
+    },
+  ),
 
   'what guests see of a poll': withLink(
     pollId,

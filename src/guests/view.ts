@@ -77,6 +77,8 @@ export interface PollContent {
     readonly maybe: number;
     readonly isChosen?: true;
   })[];
+  /** How many people have answered. Versions up to 1.3 do not say. */
+  readonly answered?: number | undefined;
   readonly people: readonly (readonly [name: string, replies: string])[];
   /** The link shows names, but they do not fit. */
   readonly lacksNames?: true | undefined;

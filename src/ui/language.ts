@@ -1,9 +1,9 @@
 /**
  * The page's language and its catalogue (docs/adr/0113-messages.md).
  *
- * It is English until `loadLanguage()` resolves, and never changes afterwards: choosing another one
- * reloads the page. So modules may build tables of text at their top level, if they are evaluated
- * after that. The Lab never calls it.
+ * It is English until `loadLanguage()` resolves. In the app it never changes afterwards: choosing another
+ * one reloads the page. So the app's modules may build tables of text at their top level, if they are
+ * evaluated after that. The guests' page calls it again, and the Lab never does.
  */
 import type { MessageFormatElement } from '@formatjs/icu-messageformat-parser';
 import { keptChoice } from './kept-choice.ts';
@@ -53,8 +53,8 @@ export async function fetchCatalogue(language: string): Promise<Catalogue> {
 }
 
 /** Never rejects. Without its catalogue the page is in English. */
-export async function loadLanguage(): Promise<void> {
-  let language = wantedLanguage();
+export async function loadLanguage(wanted = wantedLanguage()): Promise<void> {
+  let language = wanted;
   let catalogue: Catalogue = [];
   try {
     catalogue = await fetchCatalogue(language);

@@ -19,6 +19,7 @@ export function limitNotes(session: SpaceSession, service: GuestService, link: G
   const notes = [
     !hasRoom(session.valuesOf(link.documentId).document) && words.full,
     shown && reachNote(shown),
+    shown?.kind === 'sheet' && shown.lacksReplies && words.repliesLeftOut,
     shown?.lacksNames && words.namesLeftOut,
     shown?.kind === 'sheet' && shown.exhausted && words.exhausted[shown.exhausted],
   ];

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
 import { GuestClient } from '../../guests/client.ts';
 import { viewTokenOf } from '../../guests/keys.ts';
+import { startingLanguage } from '../../guests/page/language.ts';
 import { GuestScreen } from '../../guests/page/screen.ts';
 import { words as pageWords } from '../../guests/page/words.ts';
 import { idOf, signPut, type Host } from '../../guests/parts.ts';
@@ -41,6 +42,8 @@ const poll: PollContent = {
   items: [choice],
   people: [],
 };
+const fullSheet: SheetContent = { ...sheet, items: [{ ...slot, free: 0 }] };
+const withLists: SheetContent = { ...fullSheet, hasWaitingLists: true };
 const closed = { ...poll, isClosed: true };
 const withMembers = { receipts: { members: { revision: 0 } } };
 
@@ -88,18 +91,23 @@ class Scene {
     this.failure = failure;
     await this.guest.reply('Pia', { [item.id]: 'y' });
   }
-  decided(
-    request: Partial<ReceivedRequest>,
-    content = { ...sheet, items: [{ ...slot, free: 0 }] } as SheetContent,
-  ) {
+  decided(request: Partial<ReceivedRequest>, content = fullSheet) {
     return this.publish(content, {
       requests: [{ item: item.id, place: 0, since: 1, state: 'confirmed', ...request }],
     });
   }
+  /** With the details of each booking. */
   get text() {
     const root = document.createElement('main');
     new GuestScreen(root, this.guest, () => undefined).render();
-    return root.textContent.replace(/\s+/g, ' ');
+    const texts = [root.textContent];
+    for (const booking of root.querySelectorAll<HTMLElement>('.booking')) {
+      booking.click();
+      const dialog = document.querySelector('dialog');
+      texts.push(dialog?.textContent ?? '');
+      dialog?.remove();
+    }
+    return texts.join(' ').replace(/\s+/g, ' ');
   }
 }
 
@@ -117,17 +125,21 @@ const plain = [
   'gone',
   'calendar',
   'asked',
+  'lacksReplies',
   'signUpClosed',
 ] as const;
 const sentences = {
   ...en.link,
-  ...Object.fromEntries(Object.entries(en.states).map(([name, parts]) => [name, parts.join(' ')])),
+  ...Object.fromEntries(
+    Object.entries(en.states).map(([name, { label, detail }]) => [name, `${label} ${detail}`]),
+  ),
   ...Object.fromEntries(plain.map(name => [name, en[name]])),
   free: en.free(2, 2),
   ...en.forecast,
   single: en.free(1, 1),
-  waiting: en.waiting(1),
-  queued: en.queued(1),
+  others: en.waiting(1),
+  position: en.position(2),
+  wait: en.wait,
   limit: en.limit(1),
   deleted: en.deleted('Cakes'),
   renamed: '“Cakes” has been changed to',
@@ -156,20 +168,28 @@ const states: [name: string, says: string, ...steps: ((scene: Scene) => Promise<
   ['a date is chosen', 'calendar chosen closed', s => s.publish({ ...closed, items: [{ ...choice, isChosen: true }] })],
   ['an untouched sheet', '', s => s.publish(sheet)],
   ['two places', 'free', s => s.publish({ ...sheet, items: [{ ...slot, places: 2, free: 2 }] })],
-  ['sign-up is closed', 'asked sent signUpClosed', s => s.publish(sheet), s => s.guest.book('Pia', item.id), s => s.publish({ ...sheet, isClosed: true })],
-  ['asked first', 'asked first', s => s.publish(sheet, undefined, withMembers), s => s.guest.book('Pia', item.id)],
-  ['asked second', 'asked contested waiting', s => s.publish(sheet, undefined, withMembers), s => s.browser().book('Quin', item.id), s => s.guest.book('Pia', item.id)],
-  ['another has asked for a row', 'asked queued waiting', s => s.publish({ ...sheet, items: [{ ...slot, takenSeats: [] }] }), s => s.browser().book('Quin', item.id), s => s.guest.refresh()],
-  ['asked, in a view of 1.2', 'asked sent', s => s.publish(sheet), s => s.guest.book('Pia', item.id)],
-  ['another has asked', 'asked waiting', s => s.publish(sheet), s => s.browser().book('Quin', item.id), s => s.guest.refresh()],
-  ['undecided', 'asked received', s => s.decided({ state: 'received' }, sheet)],
+  ['sign-up is closed', 'requested signUpClosed', s => s.publish(sheet), s => s.guest.book('Pia', item.id), s => s.publish({ ...sheet, isClosed: true })],
+  ['asked first', 'first requested', s => s.publish(sheet, undefined, withMembers), s => s.guest.book('Pia', item.id)],
+  ['asked second', 'contested others requested', s => s.publish(sheet, undefined, withMembers), s => s.browser().book('Quin', item.id), s => s.guest.book('Pia', item.id)],
+  ['another has asked for a row', 'asked others', s => s.publish({ ...sheet, items: [{ ...slot, takenSeats: [] }] }), s => s.browser().book('Quin', item.id), s => s.guest.refresh()],
+  ['asked, in a view of 1.2', 'requested', s => s.publish(sheet), s => s.guest.book('Pia', item.id)],
+  ['another has asked', 'asked others', s => s.publish(sheet), s => s.browser().book('Quin', item.id), s => s.guest.refresh()],
+  ['undecided', 'received', s => s.decided({ state: 'received' }, sheet)],
+  ['full, in a view of 1.3', '', s => s.publish(fullSheet)],
+  ['full', 'wait', s => s.publish(withLists)],
+  ['full and closed', 'signUpClosed', s => s.publish({ ...withLists, isClosed: true })],
+  ['asked to wait', 'joining', s => s.publish(withLists, undefined, withMembers), s => s.guest.wait('Pia', item.id)],
+  ['second in line', 'position waiting', s => s.decided({ state: 'received', waits: true, position: 2 }, withLists)],
+  ['moving up', 'received', s => s.decided({ state: 'received', waits: true }, withLists)],
+  ['refused by an older tab', 'taken wait', s => s.decided({ state: 'taken', waits: true }, withLists)],
+  ['without room for replies', 'lacksReplies', s => s.publish({ ...sheet, lacksReplies: true })],
   ['confirmed', 'calendar confirmed', s => s.decided({})],
   ['beaten', 'taken', s => s.decided({ state: 'taken' })],
   ['never asked for', 'refused', s => s.decided({ state: 'refused' })],
   ['released', 'cancelled', s => s.decided({ state: 'cancelled' })],
   ['given twice', 'conflict', s => s.decided({ state: 'conflict' })],
   ['given up', 'cancelling', s => s.decided({}), s => s.guest.cancel('Pia', s.guest.requests[0]!)],
-  ['at the limit', 'asked limit received', s => s.decided({ state: 'received' }, { ...sheet, limit: 1 })],
+  ['at the limit', 'limit received', s => s.decided({ state: 'received' }, { ...sheet, limit: 1 })],
   ['its slot was renamed', 'calendar confirmed renamed', s => s.decided({ was: 'Cakes' })],
   ['its slot was moved', 'calendar confirmed moved', s => s.decided({ item: 'aaaaaaaaaabbbbbb' })],
   ['its slot was deleted', 'deleted nothing', s => s.decided({ was: 'Cakes' }, { ...sheet, items: [] })],
@@ -195,4 +215,15 @@ test.for([
   const scene = new Scene();
   await scene.publish({ kind: 'page', nodes: [[tag, [text]]], atMs: 0 });
   expect(scene.text.match(/Fair/g)).toHaveLength(1);
+});
+
+test.for([
+  ['tr-TR en-US', 'de', 'de'],
+  ['tr-TR fr', 'de', 'fr'],
+  ['en-GB de', 'de', 'en'],
+  ['fr-CH', 'de', 'fr'],
+  ['tr-TR', undefined, 'en'],
+  ['tr-TR', 'xx', 'en'],
+] as const)('[GUEST26] a browser in %s, invited in %s, starts in %s', ([browser, organisers, expected]) => {
+  expect(startingLanguage(organisers, browser.split(' '), ['en', 'de', 'fr'])).toBe(expected);
 });

@@ -126,6 +126,14 @@ export const words = {
       'Guests are offered {most} entries, and don’t see {count} more. Delete some, or use a second document.',
       { count: numberOf(count), most: numberOf(most) },
     ),
+  invitation: {
+    field: t('guestLink.invitation.field', 'Guests read above the title'),
+    line: (name: string): string => t('guestLink.invitation.line', '{name} invites you', { name }),
+  },
+  repliesLeftOut: t(
+    'guestLink.repliesLeftOut',
+    'The replies don’t fit on the guests’ page, so each guest sees only their own.',
+  ),
   namesLeftOut: t('guestLink.namesLeftOut', 'Names are left out, because what guests see must fit 48 kB.'),
   exhausted: {
     requests: t(

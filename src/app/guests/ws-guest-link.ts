@@ -3,7 +3,10 @@ import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, query, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import type { DeviceId } from '../../base/ids.ts';
-import { readGuestLinks, type GuestLink } from '../../guests/members/links.ts';
+import { isNumberedName } from '../../base/stored-names.ts';
+import { guestLimits } from '../../guests/limits.ts';
+import { pageLanguage } from '../../ui/language.ts';
+import { invitationOf, readGuestLinks, type GuestLink } from '../../guests/members/links.ts';
 import { isWithdrawn, readGuests, type Guest } from '../../guests/members/records.ts';
 import type { GuestService, LinkRefusal } from '../../guests/members/service.ts';
 import { icons } from '../../ui/all-icons.ts';
@@ -80,6 +83,8 @@ class WsGuestLink extends LitElement {
   document!: ListedDocument;
   offersCode = false;
   @state() private showsNames = false;
+  /** Undefined until it is edited. */
+  @state() private editedLine: string | undefined;
   @state() private selected: readonly DeviceId[] = [];
   @state() private remark = '';
   @state() private problem = '';
@@ -94,17 +99,26 @@ class WsGuestLink extends LitElement {
     showModal(this.dialog);
   }
 
+  /** Who invites (GUEST24). Empty for a page, and for a member who has not given a name. */
+  get #line(): string {
+    const { name } = this.session.profile();
+    const isUnsigned = this.document.kind === 'page' || isNumberedName(name);
+    return this.editedLine ?? (isUnsigned ? '' : words.invitation.line(name));
+  }
+
   /** Makes a link or, with `link`, publishes its page again. */
   async #publish(link?: GuestLink): Promise<void> {
     const { session, service, document, showsNames } = this;
     if (this.#isBusy) return;
     this.#isBusy = true;
+    const invitation = invitationOf(this.#line, session.profile().name);
+    const { language } = pageLanguage();
     try {
       const page = document.kind === 'page' ? await copyPage(session, document) : undefined;
       const outcome: GuestLink | LinkRefusal | undefined =
         link && page
           ? await service.updatePage(link, page)
-          : await service.create(document.documentId, { showsNames, page });
+          : await service.create(document.documentId, { showsNames, invitation, language, page });
       this.problem = typeof outcome === 'string' ? statusWords(outcome, document) : '';
     } catch (error) {
       console.error(error);
@@ -181,7 +195,18 @@ class WsGuestLink extends LitElement {
   #offer(hasGuests: boolean): TemplateResult {
     const { isOn, isOffered } = this.session.mailbox?.status ?? {};
     if (isOffered === false) return html`<p><b>${statusWords('not-offered', this.document)}</b></p>`;
-    return html`${this.document.kind === 'page' ? nothing : tick(words.showNames, this.showsNames, () => (this.showsNames = !this.showsNames))}
+    const options = html`<div class="fields">
+        <label
+          >${words.invitation.field}<input
+            dir="auto"
+            autocomplete="off"
+            maxlength=${guestLimits.invitationLength}
+            .value=${live(this.#line)}
+            @input=${({ target }: Event) => (this.editedLine = (target as HTMLInputElement).value)}
+        /></label>
+      </div>
+      ${tick(words.showNames, this.showsNames, () => (this.showsNames = !this.showsNames))}`;
+    return html`${this.document.kind === 'page' ? nothing : options}
       ${this.showsNames && hasGuests ? html`<p>${words.earlierNames}</p>` : nothing}
       ${isOn === true ? nothing : html`<p><small>${words.mailbox}</small></p>`}
       <div class="choices">${button(words.create, () => this.#publish(), 'primary')}</div>`;

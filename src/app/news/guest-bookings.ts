@@ -2,7 +2,7 @@
 import type { DocumentId } from '../../base/ids.ts';
 import { readBookings, type Bookable } from '../../bookings/booking-sheet.ts';
 import { nodeHashOf } from '../../guests/answer.ts';
-import { guestOf, wishNameOf } from '../../guests/members/guest-requests.ts';
+import { guestOf, isStored, wishNameOf } from '../../guests/members/guest-requests.ts';
 import { itemIdsOf } from '../../guests/members/items.ts';
 import { profileOf, readGuests } from '../../guests/members/records.ts';
 import { isPast } from '../../workspace/model/sheet.ts';
@@ -82,6 +82,7 @@ export function guestSentence(session: SpaceSession, { documentId, request }: Ne
   if (request === undefined || guest === undefined || guest.isRemoved) return undefined;
   const { who } = profileOf(guest);
   const state = session.group.wish(request.wish)?.type;
-  if (state === 'taken' || !document.map('wishes').has(request.wish)) return words.guest.noPlace(who);
+  if (state === 'taken' || !isStored(document, request.wish)) return words.guest.noPlace(who);
+  if (!document.map('wishes').has(request.wish)) return words.guest.waits(who);
   return words.guest[request.did === 'asked' && state !== undefined ? 'booked' : request.did](who);
 }

@@ -18,6 +18,8 @@ export const words = {
     asked: (name: string): string =>
       t('news.guest.asked', '{name} asked for a place', { name: nameOf(name) }),
     booked: (name: string): string => t('news.guest.booked', '{name} booked', { name: nameOf(name) }),
+    waits: (name: string): string =>
+      t('news.guest.waits', '{name} joined the waiting list', { name: nameOf(name) }),
     noPlace: (name: string): string => t('news.guest.noPlace', '{name} got no place', { name: nameOf(name) }),
     cancelled: (name: string): string =>
       t('news.guest.cancelled', '{name} cancelled', { name: nameOf(name) }),

@@ -8,7 +8,7 @@
  */
 import { decodeLinkFragment, type LinkFragment } from '../../base/space-keys.ts';
 import { keptAside } from '../../storage/indexeddb/spaces-aside.ts';
-import { programAround, surroundings } from '../sharing/app-browser.ts';
+import { programAround, surroundings } from '../../ui/app-browser.ts';
 import { hideInvitation, invitationHere, serversInvitedTo, staysHere } from '../sharing/invitation.ts';
 import { parseRoute, type Route } from '../session/route.ts';
 import { appRoot, pathInApp } from '../session/app-root.ts';

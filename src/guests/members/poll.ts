@@ -125,6 +125,7 @@ export function showPoll(
         maybe: countOfReply(people, answer, 'maybe'),
         ...(answer.key === poll.winner?.key && { isChosen: true }),
       })),
+      answered: people.filter(person => /\w/.test(lettersOf(person))).length,
       // Writers sort names by their own language, and must publish the same view.
       people: hasNames
         ? people

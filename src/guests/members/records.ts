@@ -4,7 +4,6 @@
  */
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import type { SheetReply } from '../../base/sheet-reply.ts';
-import { singleEntryOf } from '../../bookings/waiting-list.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import { blankAnswer, nameKeyOf, parseAnswer, type GuestAnswer } from '../answer.ts';
@@ -144,15 +143,22 @@ export function deleteSuperseded(document: Document, id: DeviceId): void {
   for (const key of versions.keys().slice(0, -1)) versions.delete(key);
 }
 
-/** Makes the copies of a guest's name follow their answer, in a poll or a sheet. `wishes`: the guest's own. */
-export function copyName(document: Document, guest: Guest, wishes: readonly string[]): void {
+/** Makes the copies of a guest's name follow their answer: in a poll, and in their own `wishes` and waiting list `entries`. */
+export function copyName(
+  document: Document,
+  guest: Guest,
+  wishes: readonly string[],
+  entries: readonly string[] = [],
+): void {
   const { who, colour } = profileOf(guest);
   const isOutdated = (value: Value | undefined): boolean => Array.isArray(value) && value[0] !== who;
   const names = document.map('names');
   if (isOutdated(names.get(guest.id))) names.set(guest.id, [who, colour]);
-  for (const name of wishes)
-    for (const copy of [document.map('wishes').map(name), document.map('waiting').map(singleEntryOf(name))])
-      if (isOutdated(copy.get('who'))) copy.set('who', [who, colour]);
+  const copies = [
+    ...wishes.map(name => document.map('wishes').map(name)),
+    ...entries.map(name => document.map('waiting').map(name)),
+  ];
+  for (const copy of copies) if (isOutdated(copy.get('who'))) copy.set('who', [who, colour]);
 }
 
 /** The mark is part of the stored name, so every screen, export and older version shows it. */

@@ -154,6 +154,7 @@ export function wishReconciler(
       document,
       guest,
       own.map(({ name }) => name),
+      own.map(({ name }) => singleEntryOf(name)),
     );
     // Earlier versions store no list. Their receipts left out the slots that were over.
     const isKept = (name: string, resource: string): boolean =>

@@ -1,72 +1,125 @@
 /** What the page asks before it books or cancels. */
-import { html } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
+import type { SheetReply } from '../../base/sheet-reply.ts';
+import { isOverlapping } from '../../base/time-span.ts';
 import type { GuestClient } from '../client.ts';
 import { guestLimits } from '../limits.ts';
 import { stands } from '../person.ts';
-import type { SheetContent, Slot } from '../view.ts';
+import type { SheetContent, Slot, View } from '../view.ts';
 import { titleOf } from './dates.ts';
-import { choices, showDialog } from './dialog.ts';
-import { nameOf } from './people.ts';
+import { choices, showDialog, slotHead } from './dialog.ts';
+import { icons } from './icons.ts';
+import { placesOf, type Offer } from './offers.ts';
+import { nameField, nameOf } from './people.ts';
+import { peopleIn } from './sheet.ts';
 import { slotOf } from './slots.ts';
 import { words } from './words.ts';
 
-const overlaps = ({ when: a }: Slot, { when: b }: Slot): boolean =>
-  a !== undefined && b !== undefined && a.startMs < b.endMs && b.startMs < a.endMs;
-
 /** For all of this browser's people, since one parent goes to each child's talk. */
-const clashesOf = (client: GuestClient, content: SheetContent, slot: Slot): string[] =>
-  client.people.flatMap(person =>
+function warningsOf(client: GuestClient, content: SheetContent, slot: Slot): string[] {
+  const warnings = client.people.flatMap(person =>
     person.requests.filter(stands).flatMap(request => {
       const other = slotOf(content, request);
-      return other && other.id !== slot.id && overlaps(other, slot)
+      if (other?.id === slot.id) return words().secondPlace(nameOf(client, person));
+      return other && isOverlapping(other.when, slot.when)
         ? words().clash(nameOf(client, person), titleOf(other))
         : [];
     }),
   );
+  return [...new Set(warnings)];
+}
 
-/** Resolves with the reply to the sheet's question, or undefined if the guest goes back. */
+function seatField({
+  slot: { places, takenSeats },
+  own,
+  askedPlaces,
+  action,
+}: Offer): TemplateResult | typeof nothing {
+  if (takenSeats === undefined || action !== 'book') return nothing;
+  const seats = Array.from({ length: places }, (_, at) => at + 1).filter(
+    seat => !takenSeats.includes(seat) && !own.some(({ place }) => place === seat),
+  );
+  const first = seats.find(seat => !askedPlaces.includes(seat));
+  const option = (seat: number): TemplateResult =>
+    html`<option value=${seat} ?selected=${seat === first}>
+      ${words().seatNumber(seat)}${askedPlaces.includes(seat) ? ` (${words().asked})` : ''}
+    </option>`;
+  return html`<label for="seat">${words().seat}</label>
+    <span class="choice"
+      ><select id="seat" name="seat">
+        ${seats.map(option)}</select
+      >${icons.down}</span
+    >`;
+}
+
+function replyField(client: GuestClient, question: string, isShared: boolean): TemplateResult {
+  const check = ({ target }: Event): void => {
+    const field = target as HTMLTextAreaElement;
+    // The name may still change, so the longest one must fit.
+    const fits = client.fitsReply('€'.repeat(guestLimits.nameLength), { text: field.value, isShared });
+    field.setCustomValidity(field.value === '' || fits ? '' : words().replyTooLong);
+  };
+  // A reply is one line, which this field wraps.
+  const submit = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' || event.isComposing) return;
+    event.preventDefault();
+    (event.target as HTMLTextAreaElement).form?.querySelector<HTMLElement>('.primary')?.click();
+  };
+  return html`<label for="reply" dir="auto">${question}</label>
+    <textarea
+      id="reply"
+      name="reply"
+      dir="auto"
+      enterkeyhint="send"
+      aria-describedby="reply-seen"
+      maxlength=${guestLimits.replyLength}
+      @input=${check}
+      @keydown=${submit}
+    ></textarea>
+    <p id="reply-seen" class="quiet">${isShared ? words().replyShared : words().replyHelp}</p>`;
+}
+
+export interface BookingForm {
+  readonly name: string;
+  /** 0: any. */
+  readonly place: number;
+  readonly reply: SheetReply;
+}
+
+/** Undefined if the guest goes back. The dialog never changes, so `isShared` is what it has told them (GUEST20). */
 export async function askBeforeBooking(
   client: GuestClient,
+  { showsNames }: View,
   content: SheetContent,
-  name: string,
-  slot: Slot,
-): Promise<string | undefined> {
-  const { question } = content;
-  const clashes = clashesOf(client, content, slot);
-  if (question === undefined && clashes.length === 0) return '';
-  const check = ({ target }: Event): void => {
-    const field = target as HTMLInputElement;
-    field.setCustomValidity(
-      field.value === '' || client.fitsReply(name, { text: field.value, isShared: false })
-        ? ''
-        : words().replyTooLong,
-    );
-  };
+  offer: Offer,
+): Promise<BookingForm | undefined> {
+  const { slot, own, askedPlaces, action } = offer;
+  const { name } = client.answer;
+  const isShared = content.sharesReplies === true;
+  const warnings = warningsOf(client, content, slot);
+  const people = slot.replies ? peopleIn(slot) : [];
+  const { request } = words();
+  const booking = own.length > 0 ? request.another : warnings.length > 0 ? request.anyway : request.place;
+  const rivals = askedPlaces.length > 0 ? words().queued(askedPlaces.length) : '';
+  const note = action === 'wait' ? request.waitNote(slot.waiting ?? 0) : `${request.note} ${rivals}`;
   const { choice, fields } = await showDialog(
     titleOf(slot),
-    html`${clashes.map(clash => html`<p class="problem">${clash}</p>`)}
-    ${
-      question &&
-      html`<label for="reply" dir="auto">${question}</label>
-        <input
-          id="reply"
-          name="reply"
-          type="text"
-          dir="auto"
-          autocomplete="off"
-          maxlength=${guestLimits.replyLength}
-          @input=${check}
-        />
-        <p class="quiet">${words().replyHelp}</p>`
-    }
-    ${choices(words().who.back, clashes.length > 0 ? words().bookAnyway : words().book)}`,
+    html`${warnings.map(warning => html`<p class="note warning">${icons.broken}<span>${warning}</span></p>`)}
+      ${people.length === 0 ? nothing : html`<p class="people replies">${people.map(line => html`<bdi>${line}</bdi> `)}</p>`}
+      ${nameField(name, showsNames ? words().nameShown : words().namesHidden)} ${seatField(offer)}
+      ${content.question && replyField(client, content.question, isShared)}
+      <p class="note">${icons.waiting}<span>${note}</span></p>
+      ${choices(action === 'wait' ? words().wait : booking)}`,
+    slotHead(slot, placesOf(offer)),
   );
-  return choice === 'yes' ? ((fields.get('reply') as string | null) ?? '') : undefined;
+  if (choice !== 'yes') return undefined;
+  const text = (fields.get('reply') as string | null) ?? '';
+  return { name: fields.get('name') as string, place: Number(fields.get('seat')), reply: { text, isShared } };
 }
 
 export async function askBeforeCancelling(name: string, title: string): Promise<boolean> {
   const { question, no, yes } = words().cancelling;
   const body = html`<p><bdi>${name}</bdi>: <bdi>${title}</bdi></p>
-    ${choices(no, yes)}`;
+    ${choices(yes, no)}`;
   return (await showDialog(question, body)).choice === 'yes';
 }

@@ -1,14 +1,22 @@
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { saveFile } from '../../ui/save-file.ts';
 import { nodeHashOf } from '../answer.ts';
 import { calendarOf } from '../calendar.ts';
 import type { Item, View } from '../view.ts';
+import type { GuestClient } from '../client.ts';
+import { icons } from './icons.ts';
+import { personalLinks, storageRisk } from './personal-links.ts';
 import { words } from './words.ts';
 
-/** Undefined for an item without a time. A slot keeps its UID when it moves, so a calendar can replace it. */
+/**
+ * Undefined for an item without a time. A slot keeps its UID when it moves, so a calendar can replace it. The file
+ * has no personal link, since calendars get shared (GUEST26).
+ */
 export function calendarButton(
+  client: GuestClient,
   { subject, title, content }: View,
   { id, label, when }: Item,
+  person = client.person,
 ): TemplateResult | undefined {
   if (when === undefined) return undefined;
   const save = (): void => {
@@ -21,5 +29,9 @@ export function calendarButton(
     );
     saveFile(`${title || words().untitled}.ics`, new Blob([text], { type: 'text/calendar' }));
   };
-  return html`<button type="button" @click=${save}>${words().calendar}</button>`;
+  // A page cannot tell whether its download was dropped. An app's "Open in browser" would leave the guest's key behind.
+  return html`<button type="button" class="calendar" @click=${save}>
+      ${icons.calendar}${words().calendar}
+    </button>
+    ${storageRisk() === 'inApp' ? personalLinks(client, [person], html`${words().noDownloads}`) : nothing}`;
 }

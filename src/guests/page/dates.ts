@@ -1,51 +1,93 @@
-/** Times in the guest's language and zone. */
-import { viewerZone, type TimeSpan } from '../../base/time-span.ts';
+/** Times in the guest's language and zone. Whole days are the same dates everywhere. */
+import { html, nothing, type TemplateResult } from 'lit';
+import { cityOf, viewerZone, wallTime, type TimeSpan } from '../../base/time-span.ts';
+import { agoOf, clockOf, formatDate, formatRange, formatShortRange } from '../../ui/format.ts';
+import { wholeDay } from '../../ui/wall-dates.ts';
 import type { Item } from '../view.ts';
 import { words } from './words.ts';
-import { agoOf, formatRange, formatShortRange, formatDate } from '../../ui/format.ts';
-import { wholeDay } from '../../ui/wall-dates.ts';
 
 const ownZone = viewerZone();
+const hours = { hour: 'numeric', minute: '2-digit' } as const;
 
-type Parts = 'whole' | 'day' | 'hours';
-
-function formatted(
-  { zone, isAllDay }: TimeSpan,
-  parts: Parts,
-  format: (options: Intl.DateTimeFormatOptions) => string,
-): string {
-  const hours = {
-    hour: 'numeric',
-    minute: '2-digit',
-    ...(zone !== ownZone && { timeZoneName: 'short' as const }),
-  } as const;
-  const timed = { whole: { ...wholeDay, ...hours }, day: wholeDay, hours }[parts];
-  try {
-    // Whole days are the same dates everywhere.
-    return format(isAllDay ? { ...wholeDay, timeZone: zone } : timed);
-  } catch {
-    // This browser does not know the zone. The instants are still right.
-    return format(timed);
-  }
-}
-const rangeOf = (when: TimeSpan, parts: Parts, format = formatRange): string =>
-  formatted(when, parts, options => format(when.startMs, when.endMs - Number(when.isAllDay), options));
-
-export function titleOf({ label, when }: Item): string {
-  return when ? [label, rangeOf(when, 'whole')].filter(Boolean).join(', ') : label || words().untitled;
+/** Each render needs the day of every slot of a season. A view's times never change. */
+const knownDates = new WeakMap<TimeSpan, readonly [first: string, last: string]>();
+/** As `2038-07-10`. A time that ends at midnight has only the day before. */
+function datesOf(when: TimeSpan): readonly [first: string, last: string] {
+  const { startMs, endMs, zone, isAllDay } = when;
+  const dateAt = (ms: number): string => wallTime(ms, isAllDay ? zone : ownZone).date;
+  const dates = knownDates.get(when) ?? [dateAt(startMs), dateAt(Math.max(startMs, endMs - 1))];
+  knownDates.set(when, dates);
+  return dates;
 }
 
-/** The day on which it starts. */
-export const dayOf = ({ when }: Item): string =>
-  when ? formatted(when, 'day', options => formatDate(when.startMs, options)) : '';
+/** The day on which it starts. Empty if it has no time. */
+export const dateOf = ({ when }: Item): string => (when ? datesOf(when)[0] : '');
 
-/** What there is to add to `dayOf`. */
-export function hoursOf({ when }: Item): string {
+export const isThisYear = (date: string): boolean => parseInt(date, 10) === new Date().getFullYear();
+const yearUnlessThis = (date: string) => (isThisYear(date) ? undefined : ('numeric' as const));
+
+export const dayName = (
+  date: string,
+  parts: Intl.DateTimeFormatOptions = { ...wholeDay, year: yearUnlessThis(date) },
+): string => formatDate(Date.parse(date), { ...parts, timeZone: 'UTC' });
+
+export const daysName = (first: string, last: string): string =>
+  formatRange(Date.parse(first), Date.parse(last), {
+    day: 'numeric',
+    month: 'short',
+    year: yearUnlessThis(last),
+    timeZone: 'UTC',
+  });
+
+/** It was entered in another zone than the one in which it is shown. */
+export const isElsewhere = ({ when }: Item): boolean => when?.isAllDay === false && when.zone !== ownZone;
+export const zoneNote = (): string => words().zone(cityOf(ownZone));
+
+export function titleOf(item: Item): string {
+  const { label, when } = item;
+  if (when === undefined) return label || words().untitled;
+  const [first, last] = datesOf(when);
+  const range = when.isAllDay
+    ? formatRange(Date.parse(first), Date.parse(last), { ...wholeDay, timeZone: 'UTC' })
+    : formatRange(when.startMs, when.endMs, {
+        ...wholeDay,
+        ...hours,
+        ...(isElsewhere(item) && { timeZoneName: 'short' }),
+      });
+  return [label, range].filter(Boolean).join(', ');
+}
+
+/** Without any date, also for a night shift. */
+function hoursOf({ when }: Item): string {
   if (when === undefined) return '';
-  // A day has at most 25 hours.
-  return when.isAllDay && when.endMs - when.startMs <= 25 * 3_600_000
-    ? words().allDay
-    : rangeOf(when, 'hours', formatShortRange);
+  if (when.isAllDay) return words().allDay;
+  const { startMs, endMs } = when;
+  return new Date(startMs).toDateString() === new Date(endMs).toDateString()
+    ? formatShortRange(startMs, endMs, hours)
+    : `${clockOf(startMs)}–${clockOf(endMs)}`;
+}
+
+/** The day on which it ends, if that is another. */
+function endOf({ when }: Item): string {
+  const [first = '', last = ''] = when ? datesOf(when) : [];
+  if (last === first) return '';
+  const isOvernight = when?.isAllDay === false && Date.parse(last) - Date.parse(first) === 86_400_000;
+  return isOvernight ? words().nextDay : words().until(dayName(last));
+}
+
+/** What there is to add to its day. */
+export const timeTextOf = (item: Item): string => `${hoursOf(item)} ${endOf(item)}`.trim();
+export const timeOf = (item: Item): TemplateResult =>
+  html`${hoursOf(item)}${endOf(item) && html` <small>${endOf(item)}</small>`}`;
+
+/** A leaf of a calendar. */
+export function badgeOf(item: Item): TemplateResult | typeof nothing {
+  const date = dateOf(item);
+  if (date === '') return nothing;
+  return html`<time datetime=${date}
+    >${dayName(date, { weekday: 'short' })}
+    <b>${Number(date.slice(-2))}</b> ${dayName(date, { month: 'short' })}</time
+  >`;
 }
 
 export function ageOf(atMs: number): string {

@@ -1,16 +1,34 @@
-/** The modal questions of the guests' page. */
-import { html, render, type TemplateResult } from 'lit';
+/** The modal questions of the guests' page. On a phone they rise from the bottom. */
+import { html, nothing, render, type TemplateResult } from 'lit';
+import type { Item } from '../view.ts';
+import { badgeOf, timeOf, titleOf } from './dates.ts';
+import { icons } from './icons.ts';
+import { words } from './words.ts';
+
+const close = ({ target }: Event): void => (target as Element).closest('dialog')?.close();
+
+/** A dialog opens under the finger. The second half of a double tap must not answer it. */
+function ignoreDoubleTap(event: MouseEvent): void {
+  if (event.detail < 2 || !(event.target as Element).closest('button')) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
 
 /** Resolves with the fields, and the value of the button that was pressed: empty if the guest went back. */
 export function showDialog(
   title: string,
   body: TemplateResult,
+  head: TemplateResult = html`<h2 dir="auto">${title}</h2>`,
 ): Promise<{ choice: string; fields: FormData }> {
   const dialog = document.body.appendChild(document.createElement('dialog'));
   dialog.setAttribute('aria-label', title);
+  dialog.addEventListener('click', ignoreDoubleTap, { capture: true });
   render(
     html`<form method="dialog">
-      <h2 dir="auto">${title}</h2>
+      <div class="head">
+        ${head}
+        <button type="button" class="plain" aria-label=${words().close} @click=${close}>${icons.n}</button>
+      </div>
       ${body}
     </form>`,
     dialog,
@@ -27,11 +45,19 @@ export function showDialog(
   });
 }
 
+/** The head of a dialog about a slot. */
+export function slotHead(slot: Item, detail: string): TemplateResult {
+  const line = [slot.when && slot.label, detail].filter(Boolean).join(' · ');
+  return html`${badgeOf(slot)}
+    <div>
+      <h2 dir="auto">${slot.when ? timeOf(slot) : titleOf(slot)}</h2>
+      ${line === '' ? nothing : html`<p dir="auto">${line}</p>`}
+    </div>`;
+}
+
 /** Enter in a field means `yes`. */
-export const choices = (no: string, yes: string): TemplateResult =>
-  html`<div class="actions">
-    <button type="button" @click=${({ target }: Event) => (target as Element).closest('dialog')?.close()}>
-      ${no}
-    </button>
+export const choices = (yes: string, no?: string): TemplateResult =>
+  html`<div class="pinned">
+    ${no && html`<button type="button" @click=${close}>${no}</button>`}
     <button class="primary" value="yes">${yes}</button>
   </div>`;

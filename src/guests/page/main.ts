@@ -11,8 +11,10 @@ import { GuestScreen, showMessage } from './screen.ts';
 import { words } from './words.ts';
 import { ringUntilTaken } from '../../push/client.ts';
 import '../../ui/tokens.css';
+import '../../ui/fonts.css';
 import './guest.css';
-import { loadLanguage } from '../../ui/language.ts';
+import { startingLanguage } from './language.ts';
+import { loadLanguage, pageLanguage } from '../../ui/language.ts';
 
 /** Quick at first, for an organiser who is online. 200 guests behind one address stay within the host's default rate. */
 const pollMs = { first: 500, waiting: 20_000, idle: 60_000 };
@@ -82,8 +84,13 @@ function start(root: HTMLElement): void {
     )
       return;
     try {
+      const isFirst = client.view === undefined;
       await client.refresh();
+      const language = startingLanguage(client.view?.language);
+      if (isFirst && client.view && language !== pageLanguage().language) await loadLanguage(language);
       screen.render();
+      // The fonts would compete with the view for a slow line. They swap in when they have loaded.
+      document.documentElement.classList.remove('system-fonts');
     } catch (error) {
       // Whoever makes a link can sign a view of any shape.
       console.error(error);
@@ -105,4 +112,5 @@ function start(root: HTMLElement): void {
 
 addEventListener('hashchange', () => location.reload());
 // No top-level await, for iOS 16.
-void loadLanguage().then(() => start(document.querySelector('main') ?? document.body));
+document.documentElement.classList.add('system-fonts');
+void loadLanguage(startingLanguage()).then(() => start(document.querySelector('main') ?? document.body));

@@ -1,93 +1,149 @@
 /** The top of a sheet's page: what each of this browser's people has asked for, and what has changed. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { withLocalDates } from '../../ui/wall-dates.ts';
 import { nodeHashOf } from '../answer.ts';
 import type { GuestClient } from '../client.ts';
 import { forecastOf } from '../forecast.ts';
-import { stands, type GuestPerson, type ShownRequest } from '../person.ts';
-import type { SheetContent, View } from '../view.ts';
-import { calendarButton } from './calendar-button.ts';
-import { titleOf } from './dates.ts';
+import { isOnWaitingList, stands, type GuestPerson, type ShownRequest } from '../person.ts';
+import type { SheetContent, Slot, View } from '../view.ts';
+import { badgeOf, timeOf, titleOf } from './dates.ts';
+import { showDialog, slotHead } from './dialog.ts';
+import { icons } from './icons.ts';
 import { nameOf } from './people.ts';
-import type { PersonalLinks } from './personal-links.ts';
 import { isComing, slotOf } from './slots.ts';
-import { stateLine } from './state-line.ts';
+import { stateLine, stateMark, stateOf, toneOf } from './state-line.ts';
 import { words } from './words.ts';
-import { withLocalDates } from '../../ui/wall-dates.ts';
+
+export interface Booking {
+  readonly person: GuestPerson;
+  readonly request: ShownRequest;
+  /** Undefined if it was deleted. */
+  readonly slot: Slot | undefined;
+}
 
 /** It comes first, so that it is on the first screen. */
 const isChanged = ({ was, shownAs, state }: ShownRequest): boolean =>
   (was ?? shownAs) !== undefined || ['taken', 'refused', 'cancelled', 'conflict'].includes(state);
 
-export function requestState(view: View, person: GuestPerson, request: ShownRequest): TemplateResult {
+/** Of a slot that is over, only an open question shows. */
+function isShown({ request, slot }: Booking): boolean {
+  if (slot === undefined) return request.state !== 'cancelling';
+  return isComing(slot) || (stands(request) && request.state !== 'confirmed' && !isOnWaitingList(request));
+}
+
+export const titleOfBooking = ({ request: { was }, slot }: Booking): string =>
+  slot ? titleOf(slot) : was ? withLocalDates(was) : words().gone;
+
+/** Where it stands in line, if that is known. */
+export function outlookOf(view: View, person: GuestPerson, request: ShownRequest): string | undefined {
+  if (stateOf(request) === 'waiting') return words().position(request.position ?? 1);
   const forecast = forecastOf(view, person, request);
-  const seat = request.place > 0 ? `${words().seatNumber(request.place)}: ` : '';
-  return stateLine(request.state, seat, forecast && words().forecast[forecast]);
+  return forecast && words().forecast[forecast];
+}
+
+/** What has happened to its slot since it was made. */
+function changeOf({ request, slot }: Booking): string | undefined {
+  const was = request.was && withLocalDates(request.was);
+  if (slot === undefined) return was ? words().deleted(was) : words().gone;
+  const isMoved = !slot.id.endsWith(request.item.slice(nodeHashOf(request.item).length));
+  if (isMoved) return was ? `${words().moved} ${words().before(was)}` : words().moved;
+  return was && words().changed(was, titleOf(slot));
+}
+
+const seatOf = ({ place }: ShownRequest): string => (place > 0 ? words().seatNumber(place) : '');
+
+function row(view: View, booking: Booking, open: (booking: Booking) => void): TemplateResult {
+  const { person, request, slot } = booking;
+  const state = stateOf(request);
+  const change = changeOf(booking);
+  const { text } = person.replyTo(request);
+  const detail = toneOf(state) === 'broken' ? words().states[state].detail : outlookOf(view, person, request);
+  const rest = [slot?.when && slot.label, seatOf(request)].filter(Boolean);
+  return html`<li>
+    <button type="button" class="booking" aria-haspopup="dialog" @click=${() => open(booking)}>
+      ${slot && badgeOf(slot)}
+      <span class="lines">
+        ${
+          slot &&
+          html`<span
+              ><b>${slot.when ? timeOf(slot) : html`<bdi>${titleOf(slot)}</bdi>`}</b
+              >${rest.map(part => html` · <bdi>${part}</bdi>`)}</span
+            >
+            ${stateMark(state)} ${detail && html`<small>${detail}</small>`}`
+        }
+        ${text && html`<small><q dir="auto">${text}</q></small>`}
+        ${change && html`<span class="problem">${change}</span>`}
+      </span>
+      ${icons.next}
+    </button>
+  </li>`;
 }
 
 export function ownBookings(
   client: GuestClient,
   view: View,
   content: SheetContent,
-  links: PersonalLinks,
-  cancel: (person: GuestPerson, request: ShownRequest, title: string) => void,
-): TemplateResult | typeof nothing {
-  const shownOf = ({ requests }: GuestPerson) =>
-    requests
-      .map(request => ({ request, slot: slotOf(content, request) }))
-      .filter(({ request, slot }) =>
-        slot
-          ? isComing(slot) || (stands(request) && request.state !== 'confirmed')
-          : request.state !== 'cancelling',
-      )
+  open: (booking: Booking) => void,
+  rename: (person: GuestPerson) => void,
+): TemplateResult[] {
+  const shownOf = (person: GuestPerson): Booking[] =>
+    person.requests
+      .map(request => ({ person, request, slot: slotOf(content, request) }))
+      .filter(isShown)
       .sort(
         (a, b) =>
           Number(isChanged(b.request)) - Number(isChanged(a.request)) ||
           (a.slot?.when?.startMs ?? 0) - (b.slot?.when?.startMs ?? 0),
       );
-  const line = (
-    person: GuestPerson,
-    { request, slot }: ReturnType<typeof shownOf>[number],
-  ): TemplateResult => {
-    const { item, state } = request;
-    const was = request.was && withLocalDates(request.was);
-    const title = slot ? titleOf(slot) : (was ?? words().gone);
-    const isMoved = slot?.id.endsWith(item.slice(nodeHashOf(item).length)) === false;
-    return html`<li>
-      ${
-        slot
-          ? html`<p dir="auto"><strong>${title}</strong></p>
-              ${requestState(view, person, request)}`
-          : html`<p class="problem">${was ? words().deleted(was) : words().gone}</p>`
-      }
-      ${slot && (was ?? isMoved) ? html`<p class="problem">${isMoved ? words().moved : nothing} ${was && (isMoved ? words().before(was) : words().changed(was, title))}</p>` : nothing}
-      <div class="actions">
-        ${slot && state === 'confirmed' ? calendarButton(view, slot) : nothing}
-        ${stands(request) ? html`<button type="button" aria-label="${words().cancel}: ${title}" @click=${() => cancel(person, request, title)}>${words().cancel}</button>` : nothing}
+  const card = (person: GuestPerson): TemplateResult => {
+    const name = nameOf(client, person);
+    return html`<section class="card own" aria-label="${words().ownBookings}: ${name}">
+      <div class="caption">
+        <h2>${words().ownBookings}</h2>
+        ${
+          !person.isOutOfChanges
+            ? html`<button
+                type="button"
+                class="plain"
+                aria-label="${words().rename}: ${name}"
+                @click=${() => rename(person)}
+              >
+                <bdi>${name}</bdi>
+              </button>`
+            : html`<bdi>${name}</bdi>`
+        }
       </div>
-    </li>`;
+      <ul>
+        ${shownOf(person).map(booking => row(view, booking, open))}
+      </ul>
+    </section>`;
   };
-  const people = [...new Set([...client.people, client.person])]
+  return [...new Set([...client.people, client.person])]
     .filter(person => shownOf(person).length > 0)
-    .sort((a, b) => Number(b.requests.some(isChanged)) - Number(a.requests.some(isChanged)));
-  if (people.length === 0) return nothing;
-  const isWaiting = people.some(({ requests }) =>
-    requests.some(({ state }) => state === 'sent' || state === 'received'),
+    .sort((a, b) => Number(b.requests.some(isChanged)) - Number(a.requests.some(isChanged)))
+    .map(card);
+}
+
+/** Shows all about a booking. Resolves with whether the guest wants to cancel it. */
+export async function showBooking(
+  view: View,
+  booking: Booking,
+  calendar: (slot: Slot) => unknown,
+): Promise<boolean> {
+  const { person, request, slot } = booking;
+  const outlook = outlookOf(view, person, request);
+  const change = changeOf(booking);
+  const { text } = person.replyTo(request);
+  const question = view.content.kind === 'sheet' ? view.content.question : undefined;
+  const cancel = isOnWaitingList(request) ? words().leave : words().cancel;
+  const { choice } = await showDialog(
+    titleOfBooking(booking),
+    html`${slot && stateLine(stateOf(request))} ${outlook && html`<p>${outlook}</p>`}
+    ${change && html`<p class="problem">${change}</p>`}
+    ${text && html`<p><b dir="auto">${question}</b> <q dir="auto">${text}</q></p>`}
+    ${slot && request.state === 'confirmed' ? calendar(slot) : nothing}
+    ${stands(request) ? html`<div class="pinned"><button value="cancel">${cancel}</button></div>` : nothing}`,
+    slot && slotHead(slot, [seatOf(request), person.answer.name].filter(Boolean).join(' · ')),
   );
-  return html`<section class="own" aria-labelledby="own">
-    <h2 id="own">${words().ownBookings}</h2>
-    ${people.map(
-      person =>
-        html`<div class="card">
-          <div class="row">
-            <h3 dir="auto">${nameOf(client, person)}</h3>
-            ${links.button(person)}
-          </div>
-          ${links.copied(person)}
-          <ul>
-            ${shownOf(person).map(one => line(person, one))}
-          </ul>
-        </div>`,
-    )}
-    ${isWaiting ? html`<p class="quiet">${words().checkLater}</p>` : nothing}
-  </section>`;
+  return choice === 'cancel';
 }

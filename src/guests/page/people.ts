@@ -1,6 +1,9 @@
 /** For a browser that answers for several people (GUEST14). */
 import { html, type TemplateResult } from 'lit';
-import { isSameName } from '../answer.ts';
+import { live } from 'lit/directives/live.js';
+import { cleanGuestName, isSameName } from '../answer.ts';
+import { guestLimits } from '../limits.ts';
+import { icons } from './icons.ts';
 import type { GuestClient } from '../client.ts';
 import type { GuestPerson } from '../person.ts';
 import { choices, showDialog } from './dialog.ts';
@@ -17,9 +20,11 @@ export function peopleOf(
 ): TemplateResult {
   const answered = client.people.filter(({ delivery }) => delivery !== 'none');
   const tabs = answered.some(person => person !== client.person) ? answered : [];
-  return html`<div class="options people">
+  const isNew = client.delivery === 'none' && answered.length > 0;
+  return html`<div class="persons">
     ${tabs.map(person => html`<button type="button" aria-pressed=${person === client.person} @click=${() => choose(person)}><bdi>${nameOf(client, person)}</bdi></button>`)}
-    ${mayAdd && client.delivery !== 'none' ? html`<button type="button" @click=${() => choose(client.newPerson())}>${words().someoneElse}</button>` : undefined}
+    ${isNew ? html`<button type="button" aria-pressed="true">${words().newPerson}</button>` : undefined}
+    ${mayAdd && client.delivery !== 'none' ? html`<button type="button" class="plain" @click=${() => choose(client.newPerson())}>${icons.plus}${words().someoneElse}</button>` : undefined}
   </div>`;
 }
 
@@ -31,23 +36,50 @@ export async function askWhoIsMeant(client: GuestClient, name: string): Promise<
     words().who.title,
     html`${namesake && html`<button value="known">${words().who.known(name)}</button>`}
       <button value="another">${words().who.another(former)}</button>
-      <button value="correction">${words().who.correction(former, name)}</button>
-      <button value="">${words().who.back}</button>`,
+      <button value="correction">${words().who.correction(former, name)}</button>`,
   );
   return { known: namesake, another: client.newPerson(), correction: client.person }[choice];
 }
 
-export async function askName(): Promise<string | undefined> {
+/** `seen` says who sees it. */
+export function nameField(name: string, seen: string, typed?: (name: string) => void): TemplateResult {
+  const check = ({ target }: Event): void => {
+    const field = target as HTMLInputElement;
+    field.setCustomValidity(cleanGuestName(field.value) === '' ? words().nameNeeded : '');
+    typed?.(field.value);
+  };
+  return html`<label for="name">${words().name}</label>
+    <input
+      id="name"
+      name="name"
+      type="text"
+      dir="auto"
+      required
+      autocomplete="name"
+      ?autofocus=${name === '' && typed === undefined}
+      aria-describedby="name-seen"
+      maxlength=${guestLimits.nameLength}
+      .value=${live(name)}
+      @input=${check}
+    />
+    <p id="name-seen" class="quiet">${seen}</p>`;
+}
+
+/** Undefined if the guest goes back. */
+export async function askName(title: string, name = ''): Promise<string | undefined> {
   const { choice, fields } = await showDialog(
-    words().nameNeeded,
+    title,
     html`<input
         name="name"
         type="text"
         dir="auto"
         required
+        autofocus
         pattern=".*\\S.*"
+        maxlength=${guestLimits.nameLength}
+        value=${name}
         aria-label=${words().name}
-      />${choices(words().who.back, words().send)}`,
+      />${choices(words().send)}`,
   );
   return choice === 'yes' ? (fields.get('name') as string) : undefined;
 }

@@ -1,73 +1,80 @@
-/** The links that open each person's answer on another device. */
-import { html, nothing, type TemplateResult } from 'lit';
+/** The links that open each person's answer in another browser, or in this one once it has forgotten them (GUEST26). */
+import { html, nothing, render, type TemplateResult } from 'lit';
+import { forgetsAfterAWeek, programAround, surroundings } from '../../ui/app-browser.ts';
 import type { GuestClient } from '../client.ts';
 import type { GuestPerson } from '../person.ts';
+import { icons } from './icons.ts';
 import { nameOf } from './people.ts';
 import { words } from './words.ts';
 
-export class PersonalLinks {
-  readonly #client: GuestClient;
-  readonly #render: () => void;
-  #last: { readonly person: GuestPerson; readonly isCopied: boolean } | undefined;
+/** How this browser may lose a guest's key. Undefined for one that keeps its storage. */
+export function storageRisk(): 'inApp' | 'week' | undefined {
+  const around = surroundings();
+  if (programAround(around) !== undefined) return 'inApp';
+  return forgetsAfterAWeek(around) ? 'week' : undefined;
+}
 
-  constructor(client: GuestClient, render: () => void) {
-    this.#client = client;
-    this.#render = render;
+const hrefOf = (client: GuestClient, person: GuestPerson): string =>
+  new URL(`#${client.fragmentOf(person)}`, location.href).href;
+
+/** A browser may refuse, and one inside an app may have no clipboard at all. */
+async function copy(href: string): Promise<boolean> {
+  try {
+    await navigator.clipboard.writeText(href);
+    return true;
+  } catch {
+    return false;
   }
+}
 
-  button(person: GuestPerson): TemplateResult {
-    const label = this.#isCopied(person) ? words().copied : words().copyPersonal;
-    return html`<button
-      type="button"
-      aria-label="${label}: ${nameOf(this.#client, person)}"
-      @click=${() => this.#copy(person)}
-    >
-      ${label}
+/** The outcome shows below the buttons: the link itself, which can be copied by hand, too. */
+function showLink(button: Element, href: string, isCopied: boolean): void {
+  const outcome = button.closest('.keep')?.querySelector<HTMLElement>('[role=status]');
+  if (!outcome) return;
+  render(
+    html`<p>${isCopied ? words().copied : words().notCopied}</p>
+      <input type="text" readonly aria-label=${words().personal} .value=${href} />`,
+    outcome,
+  );
+  if (!isCopied) outcome.querySelector('input')?.select();
+}
+
+function buttonsOf(client: GuestClient, person: GuestPerson, isNamed: boolean): TemplateResult {
+  const href = hrefOf(client, person);
+  const name = nameOf(client, person);
+  const copyLink = async ({ currentTarget }: Event): Promise<void> =>
+    showLink(currentTarget as Element, href, await copy(href));
+  const shareLink = ({ currentTarget }: Event): Promise<void> =>
+    navigator.share({ title: document.title, url: href }).catch((error: unknown) => {
+      // An abort means that the guest has closed the share sheet.
+      if ((error as Error).name !== 'AbortError') showLink(currentTarget as Element, href, false);
+    });
+  const button = (icon: TemplateResult, label: string, run: (event: Event) => unknown): TemplateResult =>
+    html`<button type="button" aria-label=${isNamed ? `${label}: ${name}` : nothing} @click=${run}>
+      ${icon}${label}
     </button>`;
-  }
+  return html`<div class="actions">
+    ${isNamed ? html`<bdi>${name}</bdi>` : nothing} ${button(icons.link, words().copyPersonal, copyLink)}
+    ${'share' in navigator ? button(icons.share, words().sharePersonal, shareLink) : nothing}
+  </div>`;
+}
 
-  /** Shows the link once `button` was pressed, since the browser may have refused to copy it. */
-  copied(person: GuestPerson): TemplateResult | typeof nothing {
-    if (this.#last?.person !== person) return nothing;
-    return html`${this.#field(person)}
-      <p class="quiet">${words().personalHelp}</p>`;
-  }
+export const personalLinks = (
+  client: GuestClient,
+  people: readonly GuestPerson[],
+  text: TemplateResult,
+): TemplateResult =>
+  html`<div class="keep">
+    <p>${text}</p>
+    ${people.map(person => buttonsOf(client, person, people.length > 1))}
+    <div role="status"></div>
+  </div>`;
 
-  section(person: GuestPerson): TemplateResult {
-    return html`<section>
-      <label for="personal">${words().personal}</label>
-      <p class="quiet">${words().personalHelp}</p>
-      <div class="row">
-        ${this.#field(person)}
-        <button type="button" @click=${() => this.#copy(person)}>
-          ${this.#isCopied(person) ? words().copied : words().copy}
-        </button>
-      </div>
-    </section>`;
-  }
-
-  #field(person: GuestPerson): TemplateResult {
-    return html`<input
-      id="personal"
-      type="text"
-      readonly
-      aria-label=${words().personal}
-      .value=${this.#hrefOf(person)}
-    />`;
-  }
-  #hrefOf(person: GuestPerson): string {
-    return new URL(`#${this.#client.fragmentOf(person)}`, location.href).href;
-  }
-  #isCopied(person: GuestPerson): boolean {
-    return this.#last?.person === person && this.#last.isCopied;
-  }
-  async #copy(person: GuestPerson): Promise<void> {
-    const isCopied = await navigator.clipboard.writeText(this.#hrefOf(person)).then(
-      () => true,
-      () => false,
-    );
-    this.#last = { person, isCopied };
-    this.#render();
-    if (!isCopied) document.querySelector<HTMLInputElement>('#personal')?.select();
-  }
+/** For everybody who has answered in this browser. */
+export function keepLinks(client: GuestClient): TemplateResult | typeof nothing {
+  const people = client.people.filter(({ delivery }) => delivery !== 'none');
+  if (people.length === 0) return nothing;
+  const risk = storageRisk();
+  const warning = risk && html`<b class="risk">${words().risks[risk]}</b> `;
+  return personalLinks(client, people, html`${warning}${words().keep(content => html`<b>${content}</b>`)}`);
 }

@@ -1,16 +1,21 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { GuestAnswer, GuestReply } from '../answer.ts';
-import type { PollContent, Receipt, View } from '../view.ts';
-import { titleOf } from './dates.ts';
+import type { PollContent, View } from '../view.ts';
+import type { GuestClient } from '../client.ts';
+import { icons } from './icons.ts';
+import { badgeOf, timeOf, titleOf, zoneNote } from './dates.ts';
 import { words, shownName } from './words.ts';
 import { calendarButton } from './calendar-button.ts';
 import { withLocalDates } from '../../ui/wall-dates.ts';
 
 type Replies = GuestAnswer['replies'];
 
+const chosenMark = (): TemplateResult => html`<span class="state safe">${icons.safe}${words().chosen}</span>`;
+
 /** The outcome, and what has changed since this person answered. */
-export function pollNewsOf(view: View, { items }: PollContent, receipt: Receipt | undefined): TemplateResult {
+export function pollNewsOf(client: GuestClient, view: View, { items }: PollContent): TemplateResult {
+  const { receipt } = client.person;
   const chosen = items.find(({ isChosen }) => isChosen);
   const changes = receipt?.changes?.map(({ was, item }) => {
     const now = items.find(({ id }) => id === item);
@@ -20,22 +25,22 @@ export function pollNewsOf(view: View, { items }: PollContent, receipt: Receipt 
   });
   return html`${
     chosen &&
-    html`<div class="card safe">
-      <p><strong>${words().chosen}</strong></p>
+    html`<div class="card result">
+      <p>${chosenMark()}</p>
       <h2 dir="auto">${titleOf(chosen)}</h2>
-      ${calendarButton(view, chosen)}
+      ${calendarButton(client, view, chosen)}
     </div>`
   }${changes}`;
 }
 
 /** `hasAnswered`: dates without a reply are pointed out. Without `changed` nothing can be chosen. */
 export function pollOf(
-  { items, choice, people, reach }: PollContent,
+  { items, choice, people, answered, reach }: PollContent,
   replies: Replies,
   hasAnswered: boolean,
   changed: ((replies: Replies) => void) | undefined,
 ): TemplateResult {
-  const option = (id: string, reply: GuestReply, label: string): TemplateResult => {
+  const input = (id: string, reply: GuestReply): TemplateResult => {
     const toggle = (): void => {
       const others =
         choice === 'one'
@@ -48,44 +53,61 @@ export function pollOf(
         ...((choice !== 'several' || replies[id] !== reply) && { [id]: reply }),
       });
     };
-    return html`<label class="option">
-      <input
-        type=${choice === 'several' ? 'checkbox' : 'radio'}
-        name=${choice === 'dates' ? id : 'answer'}
-        .checked=${live(replies[id] === reply)}
-        ?disabled=${!changed}
-        @change=${toggle}
-      />
-      <bdi>${label}</bdi>
-    </label>`;
+    return html`<input
+      type=${choice === 'several' ? 'checkbox' : 'radio'}
+      name=${choice === 'dates' ? id : 'answer'}
+      .checked=${live(replies[id] === reply)}
+      ?disabled=${!changed}
+      @change=${toggle}
+    />`;
   };
-  const total = (at: number, reply: GuestReply, count: number): TemplateResult => {
-    const names = people.flatMap(([name, given]) => (given[at] === reply ? name : []));
-    return html`<p class="quiet">
-      ${choice === 'dates' ? words().replies[reply] : words().votes}:
-      ${count}${names.map(name => html` · <bdi>${shownName(name)}</bdi>`)}
+  const namesOf = (at: number, reply: GuestReply): TemplateResult | typeof nothing => {
+    const names = people.flatMap(([name, given]) => (given[at] === reply ? shownName(name) : []));
+    if (names.length === 0) return nothing;
+    return html`<p class="quiet names">
+      ${choice === 'dates' ? html`<b>${words().replies[reply]}</b> ` : nothing}${names.map((name, index) => html`${index > 0 ? ', ' : ''}<bdi>${name}</bdi>`)}
     </p>`;
   };
+  const dateRow = (item: PollContent['items'][number]): TemplateResult =>
+    html`<div class="date">
+      ${badgeOf(item)}
+      <p class="lines">
+        <b>${item.when ? timeOf(item) : html`<bdi>${titleOf(item)}</bdi>`}</b>
+        ${item.when && item.label !== '' ? html`<bdi>${item.label}</bdi>` : nothing}
+        <small
+          >${words().yesCount(item.yes)}${item.maybe > 0 ? ` · ${words().maybeCount(item.maybe)}` : ''}</small
+        >
+        ${item.isChosen && chosenMark()}
+        ${hasAnswered && changed && !replies[item.id] ? html`<span class="state waiting">${words().unanswered}</span>` : nothing}
+      </p>
+      <div class="replies-of-three" role="radiogroup" aria-label=${titleOf(item)}>
+        ${(['y', 'm', 'n'] as const).map(
+          reply =>
+            html`<label class=${reply}
+              >${input(item.id, reply)}${icons[reply]}${words().replies[reply]}</label
+            >`,
+        )}
+      </div>
+    </div>`;
+  const choiceRow = (item: PollContent['items'][number]): TemplateResult =>
+    html`<label class="option">
+      ${input(item.id, 'y')} <bdi>${titleOf(item)}</bdi> ${item.isChosen && chosenMark()}
+      <small>${words().votes(item.yes)}</small>
+    </label>`;
+  const hasTimes = choice === 'dates' && items.some(({ when }) => when?.isAllDay === false);
+  const facts = [answered ? words().answered(answered) : '', hasTimes ? zoneNote() : ''];
   const isNone = items.length > 0 && items.every(({ id }) => replies[id] === 'n');
   const toggleNone = (): void =>
     changed?.(isNone ? {} : Object.fromEntries(items.map(({ id }) => [id, 'n'])));
-  return html`<ul class="items">
+  return html`<div class="caption">
+      <h2>${words().ask[choice]}</h2>
+      <small>${facts.filter(Boolean).join(' · ')}</small>
+    </div>
+    <ul class="card poll">
       ${items.map(
         (item, at) =>
           html`<li>
-            ${
-              choice === 'dates'
-                ? html`<fieldset>
-                    <legend dir="auto">${titleOf(item)}</legend>
-                    <div class="options">
-                      ${(['y', 'm', 'n'] as const).map(reply => option(item.id, reply, words().replies[reply]))}
-                    </div>
-                  </fieldset>`
-                : option(item.id, 'y', titleOf(item))
-            }
-            ${item.isChosen && html`<p class="safe"><strong>${words().chosen}</strong></p>`}
-            ${choice === 'dates' && hasAnswered && changed && !replies[item.id] ? html`<p class="waiting"><strong>${words().unanswered}</strong></p>` : nothing}
-            ${total(at, 'y', item.yes)} ${item.maybe > 0 ? total(at, 'm', item.maybe) : nothing}
+            ${choice === 'dates' ? dateRow(item) : choiceRow(item)} ${namesOf(at, 'y')} ${namesOf(at, 'm')}
           </li>`,
       )}
       <li>

@@ -1,30 +1,34 @@
-/** What every guest page has: the title, the view's age, the guest's name, and how far their answer has come. */
+/** The guests' page: its parts in their order, and what a guest does with them. */
 import { html, nothing, render, type TemplateResult } from 'lit';
-import { live } from 'lit/directives/live.js';
+import { pageLanguage } from '../../ui/language.ts';
 import { cleanGuestName } from '../answer.ts';
 import type { GuestClient } from '../client.ts';
 import type { Draft } from '../draft.ts';
-import { guestLimits } from '../limits.ts';
+import type { GuestPerson } from '../person.ts';
 import type { PollContent, SheetContent, Slot, View } from '../view.ts';
 import { askBeforeBooking, askBeforeCancelling } from './booking-questions.ts';
+import { calendarButton } from './calendar-button.ts';
 import { ageOf, titleOf } from './dates.ts';
-import { ownBookings, requestState } from './own-bookings.ts';
-import { descriptionOf, pageOf } from './page.ts';
-import { PersonalLinks } from './personal-links.ts';
+import { DayPicker } from './day-picker.ts';
+import { headerOf } from './header.ts';
+import { languageChoice } from './language.ts';
+import { hrefInApp } from './member.ts';
+import { isAtLimit, offersOf, type Offer } from './offers.ts';
+import { outlookOf, ownBookings, showBooking, titleOfBooking, type Booking } from './own-bookings.ts';
+import { pageOf } from './page.ts';
+import { askName, askWhoIsMeant, nameField, nameOf, peopleOf } from './people.ts';
+import { keepLinks, storageRisk } from './personal-links.ts';
 import { pollNewsOf, pollOf } from './poll.ts';
 import { sheetOf } from './sheet.ts';
 import { isFor } from './slots.ts';
-import { stateLine } from './state-line.ts';
+import { stateLine, stateOf } from './state-line.ts';
 import { words } from './words.ts';
-import type { GuestPerson, ShownRequest } from '../person.ts';
-import { hrefInApp } from './member.ts';
-import { askName, askWhoIsMeant, nameOf, peopleOf } from './people.ts';
 
 export function showMessage(root: HTMLElement, message: string): void {
   document.title = 'Peerloom';
   render(
-    html`<h1>Peerloom</h1>
-      <p role="status">${message}</p>`,
+    html`${headerOf('Peerloom', undefined)}
+      <div class="body"><p role="status">${message}</p></div>`,
     root,
   );
 }
@@ -33,10 +37,10 @@ export class GuestScreen {
   readonly #root: HTMLElement;
   readonly #client: GuestClient;
   readonly #answered: () => void;
-  /** What is typed or ticked, and not sent yet. */
+  readonly #days = new DayPicker(() => this.render());
+  /** What is typed or ticked in a poll, and not sent yet. */
   #draft: Draft | undefined;
   #sending: 'idle' | 'busy' | 'refused' | 'empty' = 'idle';
-  readonly #links: PersonalLinks;
   /** The slot that was last requested while the own bookings were out of sight. */
   #justAsked: Slot | undefined;
   /** `href`: of the document in the app, if this browser is a member's. */
@@ -46,7 +50,6 @@ export class GuestScreen {
     this.#root = root;
     this.#client = client;
     this.#answered = answered;
-    this.#links = new PersonalLinks(client, () => this.render());
   }
 
   render(): void {
@@ -58,72 +61,83 @@ export class GuestScreen {
       );
       return;
     }
-    const { content } = view;
+    const { content, invitation } = view;
     const title = view.title || words().untitled;
     const isFull = failure?.endsWith('-full') === true;
     document.title = title;
     this.#draft ??= this.#client.restoreDraft();
-    const formTop = this.#formTop;
+    const offerTop = this.#offerTop;
     render(
-      html`${content.kind === 'page' ? nothing : html`<h1 dir="auto">${title}</h1>`}
-        <p class="quiet">
-          ${words().updated(ageOf(content.kind === 'page' ? content.atMs : view.atMs))}
-          ${this.#client.waiting > 0 ? words().waiting(this.#client.waiting) : nothing}
-        </p>
-        <div role="alert">
-          ${failure && html`<p class="problem">${isFull ? words().hostFull : words().unreachable}</p>`}
+      html`${content.kind === 'page' ? nothing : headerOf(title, invitation, 'items' in content ? content.description : '')}
+        <div class="body" aria-busy=${this.#sending === 'busy'}>
+          <div role="alert">
+            ${failure && html`<p class="problem">${isFull ? words().hostFull : words().unreachable}</p>`}
+          </div>
+          ${content.kind === 'page' ? pageOf(title, content.nodes) : content.kind === 'paused' ? html`<p>${words().paused}</p>` : this.#answering(view, content)}
         </div>
-        ${content.kind === 'page' ? pageOf(title, content.nodes) : content.kind === 'paused' ? html`<p>${words().paused}</p>` : this.#answering(view, content)}
-        <footer class="quiet">${words().footer}</footer>`,
+        ${this.#footer(view)}`,
       this.#root,
     );
-    // The own bookings grow above the form. Not every browser keeps the times under the finger.
-    if (formTop < 0) scrollBy(0, this.#formTop - formTop);
+    // The own bookings grow above the times. Not every browser keeps those under the finger.
+    if (offerTop < 0) scrollBy(0, this.#offerTop - offerTop);
   }
-  get #formTop(): number {
-    return this.#root.querySelector('form')?.getBoundingClientRect().top ?? 0;
-  }
-
-  get #name(): string {
-    return this.#draft?.name ?? this.#client.answer.name;
+  get #offerTop(): number {
+    return this.#root.querySelector('.offer')?.getBoundingClientRect().top ?? 0;
   }
 
-  /** Shows the person whom the name in the field means. Undefined if it is missing, or the guest goes back. */
-  async #confirmName(): Promise<string | undefined> {
+  // ── What a guest does ──────────────────────────────────────────────────────────────────────────
+
+  /** Shows the person whom `name` means. False if the guest goes back. */
+  async #confirmName(name: string): Promise<boolean> {
     const client = this.#client;
-    const name = this.#name;
-    const field = this.#root.querySelector<HTMLInputElement>('#name');
-    field?.setCustomValidity(cleanGuestName(name) === '' ? words().nameNeeded : '');
-    if (this.#sending === 'busy' || field?.reportValidity() === false) return undefined;
     const meant = client.isOtherName(name) ? await askWhoIsMeant(client, name) : client.person;
     client.person = meant ?? client.person;
-    return meant && name;
+    return meant !== undefined;
   }
-  /** Without `replies` it changes only the name. */
-  async #submit(replies: Draft['replies']): Promise<void> {
+  async #vote(name: string, replies: NonNullable<Draft['replies']>): Promise<void> {
+    const field = this.#root.querySelector<HTMLInputElement>('#name');
+    field?.setCustomValidity(cleanGuestName(name) === '' ? words().nameNeeded : '');
+    if (this.#sending === 'busy' || field?.reportValidity() === false) return;
+    if (await this.#confirmName(name)) await this.#send(() => this.#client.reply(name, replies));
+  }
+  /** A tap on a slot. */
+  async #open(view: View, content: SheetContent, offer: Offer): Promise<void> {
     const client = this.#client;
-    const name = await this.#confirmName();
-    if (name !== undefined) await this.#send(() => client.reply(name, replies ?? client.answer.replies));
+    const { slot, own, action } = offer;
+    const request = own.at(-1);
+    if (action === undefined) {
+      if (request) await this.#showBooking(view, { person: client.person, request, slot });
+      return;
+    }
+    // The dialog needs the name and the places of a request that is still on its way.
+    if (this.#sending === 'busy') return;
+    const form = await askBeforeBooking(client, view, content, offer);
+    if (form === undefined || !(await this.#confirmName(form.name))) return;
+    const { name, place, reply } = form;
+    this.#justAsked = this.#offerTop < 0 ? slot : undefined;
+    await this.#send(() =>
+      action === 'wait' ? client.wait(name, slot.id, reply) : client.book(name, slot.id, place, reply),
+    );
   }
-  async #book(content: SheetContent, slot: Slot, place: number): Promise<void> {
-    const name = await this.#confirmName();
-    if (name === undefined) return;
-    const reply = await askBeforeBooking(this.#client, content, name, slot);
-    if (reply === undefined) return;
-    this.#justAsked = this.#formTop < 0 ? slot : undefined;
-    await this.#send(() => this.#client.book(name, slot.id, place, { text: reply, isShared: false }));
+  async #showBooking(view: View, booking: Booking): Promise<void> {
+    const client = this.#client;
+    const { person, request } = booking;
+    if (!(await showBooking(view, booking, slot => calendarButton(client, view, slot, person)))) return;
+    if (await askBeforeCancelling(nameOf(client, person), titleOfBooking(booking)))
+      await this.#takeBack(person, name => client.cancel(name, request, person));
   }
-  async #cancel(person: GuestPerson, request: ShownRequest, title: string): Promise<void> {
-    if (await askBeforeCancelling(nameOf(this.#client, person), title))
-      await this.#takeBack(person, name => this.#client.cancel(name, request, person));
+  async #rename(person: GuestPerson): Promise<void> {
+    const name = await askName(words().rename, person.answer.name);
+    if (name !== undefined && name !== person.answer.name)
+      await this.#send(() => this.#client.rename(name, person));
   }
   /** Under that person's own name, whatever is in the field. A browser forgets names when a link ends. */
   async #takeBack(person: GuestPerson, act: (name: string) => Promise<boolean>): Promise<void> {
-    const name = person.answer.name || (await askName());
+    const name = person.answer.name || (await askName(words().nameNeeded));
     if (name !== undefined) await this.#send(() => act(name));
   }
+  /** The client sends one answer after the other, so nothing that a guest has confirmed is dropped on a slow line. */
   async #send(act: () => Promise<boolean>): Promise<void> {
-    if (this.#sending === 'busy') return;
     const draft = this.#draft;
     this.#sending = 'busy';
     this.render();
@@ -143,17 +157,20 @@ export class GuestScreen {
     this.#draft = draft;
     this.#client.storeDraft(draft);
   }
-
   #choose(person: GuestPerson): void {
     this.#client.person = person;
     this.#setDraft({});
     this.#justAsked = undefined;
     this.render();
-    if (person.delivery === 'none') this.#root.querySelector<HTMLElement>('#name')?.focus();
+    // The button that adds a person gives way to theirs.
+    this.#root.querySelector<HTMLElement>('.persons [aria-pressed=true]')?.focus();
   }
 
+  // ── What is shown ──────────────────────────────────────────────────────────────────────────────
+
   #answering(view: View, content: PollContent | SheetContent): TemplateResult {
-    const { people, person } = this.#client;
+    const client = this.#client;
+    const { people, person } = client;
     const titleWas = person.receipt?.titleWas;
     this.#member ??= { href: hrefInApp(view.subject), answersForOthers: people.length > 0 };
     const member = this.#member;
@@ -161,123 +178,130 @@ export class GuestScreen {
       member.answersForOthers = true;
       this.#choose(person);
     };
+    const news =
+      content.kind === 'poll'
+        ? pollNewsOf(client, view, content)
+        : ownBookings(
+            client,
+            view,
+            content,
+            booking => void this.#showBooking(view, booking),
+            one => void this.#rename(one),
+          );
+    const offer = (): TemplateResult =>
+      html`${peopleOf(client, content.isClosed !== true && !view.isFull, one => this.#choose(one))}
+      ${content.kind === 'poll' ? this.#poll(view, content) : this.#sheet(view, content)}`;
+    // Where the link is a guest's only way back, it must not wait at the end of a long page.
     return html`${titleWas && html`<p class="problem">${words().changed(titleWas, view.title)}</p>`}
-      <div aria-live="polite">
-        ${content.kind === 'poll' ? pollNewsOf(view, content, person.receipt) : ownBookings(this.#client, view, content, this.#links, (...request) => void this.#cancel(...request))}
-      </div>
-      ${content.description && descriptionOf(content.description)}
-      ${member.href && html`<p class="card">${words().member} <a href=${member.href}>${words().openInApp}</a></p>`}
-      ${member.href && !member.answersForOthers ? html`<button type="button" @click=${forOthers}>${words().someoneElse}</button>` : this.#form(view, content)}`;
+      <div aria-live="polite">${news}</div>
+      ${storageRisk() && keepLinks(client)}
+      ${
+        member.href &&
+        html`<p class="note">
+          <span>${words().member} <a href=${member.href}>${words().openInApp}</a></span>
+        </p>`
+      }
+      ${member.href && !member.answersForOthers ? html`<button type="button" @click=${forOthers}>${words().someoneElse}</button>` : offer()}`;
   }
 
-  #form({ showsNames, isFull }: View, content: PollContent | SheetContent): TemplateResult {
+  /** Why the shown person can add nothing to their answer. Undefined if they can. */
+  #obstacleIn(view: View, content: PollContent | SheetContent): string | undefined {
+    const { exhausted, person } = this.#client;
+    if (content.isClosed === true) return content.kind === 'poll' ? words().closed : words().signUpClosed;
+    if (this.#isShutOut(view, content)) return words().full;
+    if (person.isOutOfChanges) return words().outOfChanges;
+    if (exhausted) return words().exhausted[exhausted];
+    return content.kind === 'sheet' && isAtLimit(content, this.#client)
+      ? words().limit(content.limit)
+      : undefined;
+  }
+
+  #sheet(view: View, content: SheetContent): TemplateResult {
+    const obstacle = this.#obstacleIn(view, content);
+    const offers = offersOf(content, this.#client, obstacle === undefined);
+    return html`<div class="offer">
+        ${sheetOf(content, offers, this.#days, obstacle, offer => void this.#open(view, content, offer))}
+      </div>
+      <div class="bar"><div role="status">${this.#delivery(view, content)}</div></div>`;
+  }
+
+  #poll(view: View, content: PollContent): TemplateResult {
     const client = this.#client;
-    const { receipt } = client.person;
-    const isClosed = content.isClosed === true;
-    const isLeftOut = isFull && (receipt === undefined || receipt.isRemoved === true);
-    const mayAnswer = !isClosed && !isLeftOut;
-    const limit = client.person.isOutOfChanges
-      ? words().outOfChanges
-      : client.exhausted && words().exhausted[client.exhausted];
+    const obstacle = this.#obstacleIn(view, content);
+    const name = this.#draft?.name ?? client.answer.name;
     const replies = this.#draft?.replies ?? client.answer.replies;
-    const isRenamed = client.delivery !== 'none' && this.#name !== client.answer.name;
-    const maySubmit = mayAnswer && !client.person.isOutOfChanges && (content.kind === 'poll' || isRenamed);
     const submit = (event: Event): void => {
       event.preventDefault();
-      if (content.kind === 'poll' && !content.items.some(({ id }) => id in replies)) {
+      if (content.items.some(({ id }) => id in replies)) void this.#vote(name, replies);
+      else {
         this.#sending = 'empty';
         this.render();
-      } else if (maySubmit) void this.#submit(content.kind === 'poll' ? replies : undefined);
+      }
     };
-    const typed = ({ currentTarget }: Event): void => {
-      const field = currentTarget as HTMLInputElement;
-      field.setCustomValidity('');
-      this.#edit({ name: field.value });
-    };
-    return html`<form novalidate aria-busy=${this.#sending === 'busy'} @submit=${submit}>
-        ${peopleOf(client, !isClosed && !isFull, person => this.#choose(person))}
-        ${
-          mayAnswer
-            ? html`<label for="name">${words().name}</label>
-                <input
-                  id="name"
-                  type="text"
-                  dir="auto"
-                  required
-                  autocomplete="name"
-                  aria-describedby="seen"
-                  maxlength=${guestLimits.nameLength}
-                  .value=${live(this.#name)}
-                  @input=${typed}
-                />
-                <p id="seen" class="quiet">${showsNames ? words().namesShown : words().namesHidden}</p>`
-            : html`<p>
-                <strong
-                  >${isClosed ? (content.kind === 'poll' ? words().closed : words().signUpClosed) : words().full}</strong
-                >
-              </p>`
-        }
-        ${mayAnswer && limit ? html`<p><strong>${limit}</strong></p>` : nothing}
-        ${
-          content.kind === 'poll'
-            ? pollOf(
-                content,
-                replies,
-                client.delivery === 'received',
-                mayAnswer && !limit ? next => this.#edit({ replies: next }) : undefined,
-              )
-            : sheetOf(
-                content,
-                client,
-                mayAnswer && !limit ? (slot, place) => void this.#book(content, slot, place) : undefined,
-              )
-        }
-        <div class="bar">
-          <div role="status">${this.#delivery(content, mayAnswer)}</div>
-          <div class="actions">
-            ${maySubmit ? html`<button class="primary">${words().send}</button>` : nothing}
-            ${
-              mayAnswer && content.kind === 'poll' && Object.keys(client.answer.replies).length > 0
-                ? html`<button
-                    type="button"
-                    @click=${() => this.#takeBack(client.person, name => client.reply(name, {}))}
-                  >
-                    ${words().withdraw}
-                  </button>`
-                : nothing
-            }
-          </div>
-        </div>
-      </form>
-      ${client.delivery === 'none' || content.kind === 'sheet' ? nothing : this.#links.section(client.person)}`;
+    const withdraw = (): Promise<void> => this.#takeBack(client.person, own => client.reply(own, {}));
+    const mayWithdraw = !this.#isShutOut(view, content) && Object.keys(client.answer.replies).length > 0;
+    return html`<form class="offer" novalidate @submit=${submit}>
+      ${obstacle && html`<p><b>${obstacle}</b></p>`}
+      ${pollOf(content, replies, client.delivery === 'received', obstacle ? undefined : next => this.#edit({ replies: next }))}
+      ${obstacle ? nothing : nameField(name, view.showsNames ? words().namesShown : words().namesHidden, typed => this.#edit({ name: typed }))}
+      ${mayWithdraw ? html`<button type="button" class="plain" @click=${withdraw}>${words().withdraw}</button>` : nothing}
+      <div class="bar">
+        <div role="status">${this.#delivery(view, content)}</div>
+        ${obstacle ? nothing : html`<button class="primary">${words().send}</button>`}
+      </div>
+    </form>`;
   }
 
-  #delivery({ kind }: PollContent | SheetContent, mayAnswer: boolean): unknown {
-    const { delivery, person, view } = this.#client;
+  /** No answer of the shown person is taken in any more. A closed sheet still takes cancellations. */
+  #isShutOut({ isFull }: View, content: PollContent | SheetContent): boolean {
+    const { receipt } = this.#client.person;
+    const isLeftOut = isFull && (receipt === undefined || receipt.isRemoved === true);
+    return isLeftOut || (content.kind === 'poll' && content.isClosed);
+  }
+
+  #delivery(view: View, content: PollContent | SheetContent): unknown {
+    const { delivery, person, isSignUpClosed } = this.#client;
+    const isShutOut = this.#isShutOut(view, content);
+    const ticked = this.#draft?.replies;
     // Until a member has seen it, it may be part of a closed poll's last intake.
-    const isSeen = view?.read.some(mark => person.sent?.part.startsWith(mark)) === true;
+    const isSeen = view.read.some(mark => person.sent?.part.startsWith(mark));
     if (this.#sending === 'refused')
-      return html`<p class="problem">
-        ${this.#client.isSignUpClosed ? words().signUpClosed : words().tooMany}
-      </p>`;
+      return html`<p class="problem">${isSignUpClosed ? words().signUpClosed : words().tooMany}</p>`;
     if (this.#sending === 'empty') return html`<p class="problem">${words().choiceNeeded}</p>`;
-    if (mayAnswer && this.#draft?.replies !== undefined) return stateLine('changed');
+    if (this.#sending === 'busy') return html`<p>${words().sending}</p>`;
+    if (content.kind === 'poll' && !isShutOut && ticked !== undefined) {
+      const count = content.items.filter(({ id }) => id in ticked).length;
+      return stateLine(
+        'changed',
+        content.choice === 'dates' ? words().progress(count, content.items.length) : undefined,
+      );
+    }
     if (delivery === 'none') return nothing;
-    if (
-      !mayAnswer &&
-      !this.#client.isSignUpClosed &&
-      ((delivery === 'sent' && isSeen) || delivery === 'unsent')
-    )
+    if (isShutOut && ((delivery === 'sent' && isSeen) || delivery === 'unsent'))
       return stateLine('uncounted');
-    if (kind === 'poll') return stateLine(delivery === 'received' ? 'counted' : delivery);
+    if (content.kind === 'poll') return stateLine(delivery === 'received' ? 'counted' : delivery);
     if (delivery === 'removed' || delivery === 'unsent') return stateLine(delivery);
     const slot = this.#justAsked;
     const request = slot && person.requests.findLast(one => isFor(one, slot));
     return (
-      view &&
       request &&
       html`<p class="quiet"><bdi>${person.answer.name}</bdi>: ${titleOf(slot)}</p>
-        ${requestState(view, person, request)}`
+        ${stateLine(stateOf(request), outlookOf(view, person, request))}`
     );
+  }
+
+  #footer({ content, atMs }: View): TemplateResult {
+    const { waiting } = this.#client;
+    return html`<footer>
+      ${storageRisk() ? nothing : keepLinks(this.#client)}
+      <div class="about">
+        <p>
+          ${words().footer} ${words().updated(ageOf(content.kind === 'page' ? content.atMs : atMs))}
+          ${waiting > 0 ? words().waiting(waiting) : nothing}
+          ${pageLanguage().language === 'en' ? nothing : words().translation}
+        </p>
+        ${languageChoice(() => this.render())}
+      </div>
+    </footer>`;
   }
 }

@@ -1,175 +1,123 @@
-/** The slots of a sheet. Times are compact buttons, grouped by name or day. Text and numbered seats get a row each. */
+/** The slots of a sheet: equal buttons that say their free places, grouped by day and by name. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import type { GuestClient } from '../client.ts';
-import { stands } from '../person.ts';
-import type { SheetContent, Slot } from '../view.ts';
-import { dayOf, hoursOf, titleOf } from './dates.ts';
-import { isComing, isFor } from './slots.ts';
-import { words, shownName } from './words.ts';
 import { formatDate } from '../../ui/format.ts';
-import { wholeDay } from '../../ui/wall-dates.ts';
 import { pageLanguage } from '../../ui/language.ts';
+import { wholeDay } from '../../ui/wall-dates.ts';
+import type { SheetContent, Slot } from '../view.ts';
+import { dayName, isElsewhere, timeOf, timeTextOf, titleOf, zoneNote } from './dates.ts';
+import type { DayPicker } from './day-picker.ts';
+import { placesOf, type Offer } from './offers.ts';
+import { groupBy } from './periods.ts';
+import { briefLabelOf, stateMark, stateOf } from './state-line.ts';
+import { shownName, words } from './words.ts';
 
-type Book = (slot: Slot, place: number) => void;
+/** A group with more times than this gets narrower buttons. */
+const wideTimesMax = 8;
 
-/** A slot as it is offered to one person. */
-interface Offer {
-  readonly slot: Slot;
-  readonly isOwn: boolean;
-  /** Empty for a single place that nobody has asked for. */
-  readonly status: string;
-  readonly isContested: boolean;
-  /** Of other people's undecided requests; 0 means any. */
-  readonly askedPlaces: readonly number[];
-  readonly ownPlaces: readonly number[];
-  readonly book: ((event: MouseEvent) => void) | undefined;
+type Open = (offer: Offer) => void;
+
+/** Who has it and what they have replied, as far as the view says. Each is a line. */
+export function peopleIn({ names, replies }: Slot): string[] {
+  if (names.length === 0) return [...(replies ?? [])];
+  return names.map((name, at) =>
+    replies?.[at] ? words().nameAndReply(shownName(name), replies[at]) : shownName(name),
+  );
 }
 
-function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): [string, Item[]][] {
-  const groups = new Map<string, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (groups.get(key)?.push(item) === undefined) groups.set(key, [item]);
-  }
-  return [...groups];
-}
-
-const labelOf = ({ isOwn }: Offer): string => (isOwn ? words().bookMore : words().book);
-const namesOf = ({ names }: Slot): TemplateResult[] =>
-  names.map(name => html` · <bdi>${shownName(name)}</bdi>`);
-
-function timeButton(offer: Offer): TemplateResult {
-  const { slot, isOwn, status, isContested, book } = offer;
-  const look = `time ${isOwn ? 'mine' : isContested ? 'contested' : ''}`;
-  const hours = hoursOf(slot);
-  const content = html`<span>${hours}</span> <small>${status}${namesOf(slot)}</small>`;
+function tile(offer: Offer, showsLabel: boolean, open: Open): TemplateResult {
+  const { slot, own, left, action } = offer;
+  const request = own.at(-1);
+  const state = request && stateOf(request);
+  const people = peopleIn(slot);
+  const status = state ? briefLabelOf(state) : placesOf(offer);
+  const look = state ? `mine ${state}` : slot.free === 0 ? 'full' : left === 0 ? 'contested' : 'free';
+  const content = html`<b>${slot.when ? timeOf(slot) : html`<bdi>${titleOf(slot)}</bdi>`}</b>
+    ${showsLabel && slot.label !== '' ? html`<bdi class="label">${slot.label}</bdi>` : nothing}
+    ${state ? stateMark(state, status) : html`<span class="places">${status}${action === 'wait' ? html` · <u>${words().wait}</u>` : nothing}</span>`}
+    ${people.length === 0 ? nothing : html`<span class="people ${slot.replies ? 'replies' : ''}">${people.map(line => html`<bdi>${line}</bdi> `)}</span>`}`;
+  if (action === undefined && request === undefined) return html`<div class="slot ${look}">${content}</div>`;
+  const verb = {
+    book: request ? words().bookMore : words().book,
+    wait: words().wait,
+    show: words().ownBooking,
+  }[action ?? 'show'];
   const title = titleOf(slot);
   // Voice control needs all of the visible text in the name.
-  const name = [title, title.endsWith(hours) ? '' : hours, status, ...slot.names.map(shownName)]
+  const time = timeTextOf(slot);
+  const name = [
+    title,
+    title.endsWith(time) ? '' : time,
+    showsLabel && slot.label,
+    status,
+    action === 'wait' && verb,
+    ...people,
+  ]
     .filter(Boolean)
     .join(', ');
-  return book
-    ? html`<button type="button" class=${look} aria-label="${labelOf(offer)}: ${name}" @click=${book}>
-        ${content}
-      </button>`
-    : html`<div class=${look}>${content}</div>`;
+  return html`<button
+    type="button"
+    class="slot ${look}"
+    aria-label="${verb}: ${name}"
+    @click=${() => open(offer)}
+  >
+    ${content}
+  </button>`;
 }
 
-function timesOf(offers: readonly Offer[]): TemplateResult[] {
+function grid(offers: readonly Offer[], showsLabels: boolean, open: Open): TemplateResult {
+  const isWordy = offers.some(({ slot }) => slot.when === undefined || slot.replies);
+  const size = isWordy ? 'wide' : offers.length > wideTimesMax && !showsLabels ? 'narrow' : '';
+  return html`<div class="slots ${size}">
+    ${repeat(
+      offers,
+      ({ slot }) => slot.id,
+      offer => tile(offer, showsLabels, open),
+    )}
+  </div>`;
+}
+
+/** By name if names have several times, as a bar or a teacher does. */
+function dayOf(offers: readonly Offer[], open: Open): TemplateResult {
   const byName = groupBy(offers, ({ slot }) => slot.label).sort(([a], [b]) =>
     a.localeCompare(b, pageLanguage().locale, { numeric: true }),
   );
-  const byDay = (some: readonly Offer[]) => groupBy(some, ({ slot }) => dayOf(slot));
-  const grid = (some: readonly Offer[], showsLabels: boolean): TemplateResult =>
-    html`<div class="times">
-      ${repeat(
-        some,
-        ({ slot }) => slot.id,
-        offer =>
-          showsLabels && offer.slot.label !== ''
-            ? html`<div class="named"><bdi>${offer.slot.label}</bdi>${timeButton(offer)}</div>`
-            : timeButton(offer),
-      )}
-    </div>`;
-  const named = byName.map(([name, some]) => ({ name, days: byDay(some) }));
-  // By name if a name has several times a day, as a teacher does.
-  const isByName =
-    named.every(({ name }) => name !== '') && 2 * named.flatMap(({ days }) => days).length <= offers.length;
+  const isByName = byName.every(([name]) => name !== '') && 2 * byName.length <= offers.length;
   return isByName
-    ? named.map(
-        ({ name, days }) =>
-          html`<section class="group">
-            <h2 dir="auto">${name}</h2>
-            ${days.map(
-              ([day, some]) =>
-                html`<h3 class="quiet">${day}</h3>
-                  ${grid(some, false)}`,
-            )}
-          </section>`,
-      )
-    : byDay(offers).map(
-        ([day, some]) =>
-          html`<section class="group">
-            <h2>${day}</h2>
-            ${grid(some, true)}
-          </section>`,
+    ? html`${byName.map(
+        ([name, some]) =>
+          html`<h3 dir="auto">${name}</h3>
+            ${grid(some, false, open)}`,
+      )}`
+    : grid(
+        offers,
+        offers.some(({ slot }) => slot.label !== ''),
+        open,
       );
 }
 
-function rowOf(offer: Offer): TemplateResult {
-  const { slot, isOwn, status, isContested, askedPlaces, ownPlaces, book } = offer;
-  const { places, takenSeats, free } = slot;
-  const title = titleOf(slot);
-  const seats =
-    takenSeats &&
-    Array.from({ length: places }, (_, at) => at + 1).filter(
-      seat => !takenSeats.includes(seat) && !ownPlaces.includes(seat),
-    );
-  const option = (seat: number): TemplateResult =>
-    html`<option value=${seat}>
-      ${words().seatNumber(seat)}${askedPlaces.includes(seat) ? ` (${words().asked})` : ''}
-    </option>`;
-  return html`<li class="row">
-    <div>
-      <h2 dir="auto">${title}</h2>
-      <p class="quiet">${status}${namesOf(slot)}</p>
-      ${askedPlaces.length > 0 && free > 0 ? html`<p class="waiting"><strong>${words().queued(askedPlaces.length)}</strong></p>` : nothing}
-    </div>
-    ${
-      book &&
-      seats &&
-      html`<select aria-label="${words().seat}: ${title}">
-        ${repeat(seats, String, option)}
-      </select>`
-    }
-    ${book && html`<button type="button" class=${isOwn || isContested ? '' : 'primary'} aria-label="${labelOf(offer)}: ${title}" @click=${book}>${labelOf(offer)}</button>`}
-  </li>`;
-}
-
-/** Without `book` nothing can be requested. */
+/** `notice` replaces the instruction if nothing can be requested. */
 export function sheetOf(
-  { items, limit, reach }: SheetContent,
-  client: GuestClient,
-  book: Book | undefined,
+  { reach, lacksReplies }: SheetContent,
+  offers: readonly Offer[],
+  picker: DayPicker,
+  notice: string | undefined,
+  open: Open,
 ): TemplateResult {
-  const coming = items.filter(isComing);
-  const slots = coming.filter(({ isOutside }) => !isOutside);
-  const standing = client.requests.filter(stands);
-  const isAtLimit = standing.filter(one => coming.some(slot => isFor(one, slot))).length >= limit;
-  const offers = slots.map((slot): Offer => {
-    const { free, places } = slot;
-    const own = standing.filter(one => isFor(one, slot));
-    const undecided = own.filter(({ state }) => state !== 'confirmed' && state !== 'conflict');
-    const askedPlaces = client.waitingFor(slot.id).map(({ place }) => place);
-    const left = Math.max(0, free - askedPlaces.length - undecided.length);
-    const ask = ({ currentTarget, detail }: MouseEvent): void => {
-      // A double tap is one request.
-      if (detail < 2)
-        book?.(slot, Number((currentTarget as Element).closest('li')?.querySelector('select')?.value ?? 0));
-    };
-    const single = free === 0 ? words().booked : left === 0 ? words().asked : '';
-    return {
-      slot,
-      isOwn: own.length > 0,
-      status: places > 1 ? words().free(left, places) : single,
-      isContested: left === 0,
-      askedPlaces,
-      ownPlaces: undecided.map(({ place }) => place),
-      book: book && !isAtLimit && free > undecided.length ? ask : undefined,
-    };
-  });
-  const isRow = ({ slot }: Offer): boolean => slot.when === undefined || slot.takenSeats !== undefined;
-  const rows = offers.filter(isRow);
-  return html`${isAtLimit && book ? html`<p>${words().limit(limit)}</p>` : nothing}
-  ${reach && html`<p class="quiet">${reach.untilMs === undefined ? words().notShown(reach.more) : words().window(formatDate(reach.untilMs, wholeDay))}</p>`}
-  ${slots.length === 0 ? html`<p>${words().nothing}</p>` : nothing}
-  ${
-    rows.length === 0
-      ? nothing
-      : html`<ul class="items">
-          ${repeat(rows, ({ slot }) => slot.id, rowOf)}
-        </ul>`
-  }
-  ${timesOf(offers.filter(offer => !isRow(offer)))}`;
+  const undated = offers.filter(({ slot }) => slot.when === undefined);
+  const dated = offers.filter(({ slot }) => slot.when !== undefined);
+  const { controls, days, unit, namesDay } = picker.pick(dated);
+  const instruction =
+    offers.length === 0 ? words().nothing : words().pick[undated.length > 0 ? 'entry' : unit];
+  return html`<h2>${notice ?? instruction}</h2>
+    ${undated.length > 0 ? grid(undated, false, open) : nothing} ${controls}
+    ${repeat(
+      days,
+      ({ date }) => date,
+      ({ date, slots }) =>
+        html`${namesDay ? nothing : html`<h3 class="day">${dayName(date)}</h3>`}${dayOf(slots, open)}`,
+    )}
+    ${dated.some(({ slot }) => isElsewhere(slot)) ? html`<p class="quiet">${zoneNote()}</p>` : nothing}
+    ${lacksReplies && html`<p class="quiet">${words().lacksReplies}</p>`}
+    ${reach && html`<p class="quiet">${reach.untilMs === undefined ? words().notShown(reach.more) : words().window(formatDate(reach.untilMs, wholeDay))}</p>`}`;
 }

@@ -1,17 +1,31 @@
+/** A state as a sign, a word and a hue. */
 import { html, type TemplateResult } from 'lit';
+import { isOnWaitingList, type ShownRequest } from '../person.ts';
+import { icons } from './icons.ts';
 import { words } from './words.ts';
 
-type State = keyof ReturnType<typeof words>['states'];
+export type State = keyof ReturnType<typeof words>['states'];
 
 const safe: readonly State[] = ['confirmed', 'counted'];
-const waiting: readonly State[] = ['changed', 'sent', 'received', 'cancelling'];
-const signs = { safe: '✓', waiting: '○', broken: '✕' };
+const undecided: readonly State[] = ['requested', 'received'];
+const waiting: readonly State[] = [...undecided, 'changed', 'sent', 'joining', 'waiting', 'cancelling'];
 
-/** A state as a sign, a word and a hue, and what it waits for. */
-export function stateLine(state: State, prefix = '', forecast?: string): TemplateResult {
-  const tone = safe.includes(state) ? 'safe' : waiting.includes(state) ? 'waiting' : 'broken';
-  const [word, meaning] = words().states[state];
-  return html`<p class="state ${tone}">
-    <strong><span aria-hidden="true">${signs[tone]}</span> ${prefix}${word}</strong> ${forecast ?? meaning}
-  </p>`;
+export const toneOf = (state: State): 'safe' | 'waiting' | 'broken' =>
+  safe.includes(state) ? 'safe' : waiting.includes(state) ? 'waiting' : 'broken';
+
+export function stateOf(request: ShownRequest): State {
+  const { state } = request;
+  if (state === 'sent') return isOnWaitingList(request) ? 'joining' : 'requested';
+  return state === 'received' && isOnWaitingList(request) ? 'waiting' : state;
 }
+
+/** For a slot's button. */
+export const briefLabelOf = (state: State): string =>
+  undecided.includes(state) ? words().requested : words().states[state].label;
+
+export const stateMark = (state: State, label = words().states[state].label): TemplateResult =>
+  html`<span class="state ${toneOf(state)}">${icons[toneOf(state)]}<span>${label}</span></span>`;
+
+/** With what it means, or what it waits for. */
+export const stateLine = (state: State, meaning = words().states[state].detail): TemplateResult =>
+  html`<p>${stateMark(state)} <small>${meaning}</small></p>`;

@@ -1,7 +1,8 @@
 /** What the guests' page says. Its catalogue holds only `guestPage.*` and `format.*`. */
 import { numberOf } from '../../ui/format.ts';
 import { guestLimits } from '../limits.ts';
-import { t } from '../../ui/messages.ts';
+import { pageLanguage } from '../../ui/language.ts';
+import { rich, t, type Tag } from '../../ui/messages.ts';
 
 const translate = () => ({
   untitled: t('guestPage.untitled', 'Untitled'),
@@ -32,6 +33,8 @@ const translate = () => ({
   name: t('guestPage.name', 'Your name'),
   nameNeeded: t('guestPage.nameNeeded', 'Please enter your name.'),
   namesShown: t('guestPage.namesShown', 'Everyone with this link sees your name and answer.'),
+  nameShown: t('guestPage.nameShown', 'Everyone with this link sees your name.'),
+  rename: t('guestPage.rename', 'Change the name'),
   namesHidden: t(
     'guestPage.namesHidden',
     'The organisers see your name. This link doesn’t show it to others.',
@@ -78,14 +81,77 @@ const translate = () => ({
     m: t('guestPage.replies.m', 'If need be'),
     n: t('guestPage.replies.n', 'No'),
   },
-  votes: t('guestPage.votes', 'Votes'),
+  ask: {
+    dates: t('guestPage.ask.dates', 'Which dates can you make?'),
+    one: t('guestPage.ask.one', 'Choose one.'),
+    several: t('guestPage.ask.several', 'Choose as many as you like.'),
+  },
+  votes: (count: number): string =>
+    t('guestPage.voteCount', '{count, plural, one {# vote} other {# votes}}', { count }),
+  yesCount: (count: number): string => t('guestPage.yesCount', '{count} yes', { count }),
+  maybeCount: (count: number): string => t('guestPage.maybeCount', '{count} if need be', { count }),
+  answered: (count: number): string =>
+    t('guestPage.answered', '{count, plural, one {# answered} other {# answered}}', { count }),
+  progress: (count: number, dates: number): string =>
+    t(
+      'guestPage.progress',
+      '{dates, plural, one {{count} of # date answered} other {{count} of # dates answered}}',
+      { count, dates },
+    ),
+  zone: (city: string): string => t('guestPage.zone', '{city} time', { city }),
   chosen: t('guestPage.chosen', 'Chosen'),
   unanswered: t('guestPage.unanswered', 'Not answered yet'),
   send: t('guestPage.send', 'Send'),
+  sending: t('guestPage.sending', 'Sending…'),
   withdraw: t('guestPage.withdraw', 'Withdraw my answer'),
   book: t('guestPage.book', 'Book'),
   bookMore: t('guestPage.bookMore', 'One more'),
-  cancel: t('guestPage.cancel', 'Cancel'),
+  ownBooking: t('guestPage.ownBooking', 'Your booking'),
+  cancel: t('guestPage.cancelBooking', 'Cancel booking…'),
+  wait: t('guestPage.wait', 'Join waiting list'),
+  leave: t('guestPage.leave', 'Leave waiting list…'),
+  close: t('guestPage.close', 'Close'),
+  pick: {
+    entry: t('guestPage.pick.entry', 'Tap an entry to ask for a place.'),
+    all: t('guestPage.pick.all', 'Tap a time to ask for a place.'),
+    day: t('guestPage.pick.day', 'Pick a day, then tap a time to ask for a place.'),
+    week: t('guestPage.pick.week', 'Pick a week, then tap a time to ask for a place.'),
+  },
+  days: t('guestPage.days', 'Day'),
+  weeks: {
+    label: t('guestPage.weeks.label', 'Week'),
+    previous: t('guestPage.weeks.previous', 'Earlier'),
+    next: t('guestPage.weeks.next', 'Later'),
+  },
+  freeCount: (count: number): string =>
+    t('guestPage.freeCount', '{count, plural, one {# free} other {# free}}', { count }),
+  slotFree: t('guestPage.slotFree', 'Free'),
+  slotFull: t('guestPage.slotFull', 'Full'),
+  requested: t('guestPage.requested', 'Requested'),
+  nextDay: t('guestPage.nextDay', 'next day'),
+  until: (day: string): string => t('guestPage.until', 'until {day}', { day }),
+  nameAndReply: (name: string, reply: string): string =>
+    t('guestPage.nameAndReply', '{name}: {reply}', { name, reply }),
+  lacksReplies: t('guestPage.lacksReplies', 'The others’ replies don’t fit on this page.'),
+  request: {
+    place: t('guestPage.request.place', 'Request this place'),
+    another: t('guestPage.request.another', 'Request another place'),
+    anyway: t('guestPage.request.anyway', 'Request it anyway'),
+    note: t(
+      'guestPage.request.note',
+      'The place is yours once an organiser’s device confirms it. Open this link again to check.',
+    ),
+    waitNote: (count: number): string =>
+      t(
+        'guestPage.request.waitNote',
+        '{count, plural, =0 {Nobody is waiting yet.} one {# person is waiting.} other {# people are waiting.}} When it’s your turn, a free place is booked for you. Open this link again to check.',
+        { count },
+      ),
+  },
+  position: (position: number): string =>
+    t('guestPage.position', 'You are number {position} in line.', { position }),
+  secondPlace: (name: string): string =>
+    t('guestPage.secondPlace', '{name} has already asked for a place here.', { name }),
   seat: t('guestPage.seat', 'Seat'),
   free: (free: number, places: number): string =>
     t('guestPage.free', '{free} of {places} free', { free, places }),
@@ -103,9 +169,10 @@ const translate = () => ({
     t('guestPage.changed', '“{was}” has been changed to “{now}”.', { was, now }),
   queued: (count: number): string =>
     t('guestPage.queued', 'Requests by others that are waiting: {count}.', { count }),
-  asked: t('guestPage.asked', 'requested'),
+  asked: t('guestPage.asked', 'Requested by others'),
   calendar: t('guestPage.calendar', 'Add to calendar'),
   someoneElse: t('guestPage.someoneElse', 'Answer for someone else'),
+  newPerson: t('guestPage.newPerson', 'Someone else'),
   person: (count: number): string => t('guestPage.person', 'Person {count}', { count }),
   member: t('guestPage.member', 'You’re a member here. Answer in the app, so that you count once.'),
   openInApp: t('guestPage.openInApp', 'Open in the app'),
@@ -113,14 +180,11 @@ const translate = () => ({
   none: t('guestPage.none', 'None of these'),
   choiceNeeded: t('guestPage.choiceNeeded', 'Choose an answer, or “None of these”.'),
   ownBookings: t('guestPage.ownBookings', 'Your bookings'),
-  checkLater: t(
-    'guestPage.checkLater',
-    'Confirmation waits for an organiser to come online. Open this link again later.',
-  ),
-  copyPersonal: t('guestPage.copyPersonal', 'Copy personal link'),
-  booked: t('guestPage.booked', 'booked'),
+  copyPersonal: t('guestPage.copyPersonal', 'Copy my link'),
+  sharePersonal: t('guestPage.sharePersonal', 'Send it to myself'),
+  booked: t('guestPage.booked', 'Booked'),
   allDay: t('guestPage.allDay', 'All day'),
-  bookAnyway: t('guestPage.bookAnyway', 'Book anyway'),
+  replyShared: t('guestPage.replyShared', 'Optional. Everyone with this link sees your reply.'),
   replyHelp: t('guestPage.replyHelp', 'Optional. Only the organisers see this.'),
   replyTooLong: t('guestPage.replyTooLong', 'Your replies together are too long. Please shorten this one.'),
   clash: (name: string, title: string): string =>
@@ -132,7 +196,7 @@ const translate = () => ({
     yes: t('guestPage.cancelling.yes', 'Cancel booking'),
   },
   forecast: {
-    first: t('guestPage.forecast.first', 'You are first in line for a place. It is not confirmed yet.'),
+    first: t('guestPage.forecast.first', 'You are first in line for a place.'),
     contested: t('guestPage.forecast.contested', 'Others have asked too. You may not get this place.'),
   },
   who: {
@@ -142,79 +206,125 @@ const translate = () => ({
       t('guestPage.who.another', 'Another person: keep the answer of {former}', { former }),
     correction: (former: string, name: string): string =>
       t('guestPage.who.correction', 'A correction: {former} becomes {name}', { former, name }),
-    back: t('guestPage.who.back', 'Back'),
   },
   states: {
-    changed: [
-      t('guestPage.states.changed.label', 'Changed.'),
-      t('guestPage.states.changed.detail', 'Press Send when you’re done.'),
-    ],
-    unsent: [
-      t('guestPage.states.unsent.label', 'Not sent yet.'),
-      t('guestPage.states.unsent.detail', 'Keep this page open, or open it again later.'),
-    ],
-    sent: [
-      t('guestPage.states.sent.label', 'Sent.'),
-      t(
+    changed: {
+      label: t('guestPage.states.changed.label', 'Not sent yet'),
+      detail: t('guestPage.states.changed.detail', 'Press Send when you’re done.'),
+    },
+    unsent: {
+      label: t('guestPage.states.unsent.label', 'Not sent yet'),
+      detail: t('guestPage.states.unsent.detail', 'Keep this page open, or open it again later.'),
+    },
+    sent: {
+      label: t('guestPage.states.sent.label', 'Sent'),
+      detail: t(
         'guestPage.states.sent.detail',
         'It waits for an organiser to come online. You can close this page and check later.',
       ),
-    ],
-    counted: [
-      t('guestPage.states.counted.label', 'Received.'),
-      t('guestPage.states.counted.detail', 'The organisers have your answer.'),
-    ],
-    uncounted: [
-      t('guestPage.states.uncounted.label', 'Not counted.'),
-      t('guestPage.states.uncounted.detail', 'Your last answer arrived too late.'),
-    ],
-    received: [
-      t('guestPage.states.received.label', 'Received.'),
-      t('guestPage.states.received.detail', 'The place isn’t yours yet.'),
-    ],
-    confirmed: [
-      t('guestPage.states.confirmed.label', 'Confirmed.'),
-      t('guestPage.states.confirmed.detail', 'The place is yours.'),
-    ],
-    taken: [
-      t('guestPage.states.taken.label', 'Taken.'),
-      t('guestPage.states.taken.detail', 'Someone else got this place.'),
-    ],
-    refused: [
-      t('guestPage.states.refused.label', 'Not booked.'),
-      t('guestPage.states.refused.detail', 'The offer has changed, or a limit was reached.'),
-    ],
-    cancelling: [
-      t('guestPage.states.cancelling.label', 'Cancelling.'),
-      t('guestPage.states.cancelling.detail', 'It waits for an organiser to come online.'),
-    ],
-    cancelled: [
-      t('guestPage.states.cancelled.label', 'Cancelled.'),
-      t('guestPage.states.cancelled.detail', 'An organiser released this place.'),
-    ],
-    conflict: [
-      t('guestPage.states.conflict.label', 'Booked twice.'),
-      t('guestPage.states.conflict.detail', 'Please ask the organiser who gets this place.'),
-    ],
-    removed: [
-      t('guestPage.states.removed.label', 'Removed.'),
-      t('guestPage.states.removed.detail', 'An organiser removed your answer.'),
-    ],
+    },
+    counted: {
+      label: t('guestPage.states.counted.label', 'Received'),
+      detail: t('guestPage.states.counted.detail', 'The organisers have your answer.'),
+    },
+    uncounted: {
+      label: t('guestPage.states.uncounted.label', 'Not counted'),
+      detail: t('guestPage.states.uncounted.detail', 'Your last answer arrived too late.'),
+    },
+    requested: {
+      label: t('guestPage.states.requested.label', 'Requested, not confirmed yet'),
+      detail: t(
+        'guestPage.states.requested.detail',
+        'Your request is sent, and waits for an organiser to come online. Open this link again later.',
+      ),
+    },
+    received: {
+      label: t('guestPage.states.received.label', 'Requested, not confirmed yet'),
+      detail: t(
+        'guestPage.states.received.detail',
+        'The organisers have your request. The place isn’t yours yet.',
+      ),
+    },
+    joining: {
+      label: t('guestPage.states.joining.label', 'Joining the waiting list'),
+      detail: t(
+        'guestPage.states.joining.detail',
+        'Your request is sent, and waits for an organiser to come online. Open this link again later.',
+      ),
+    },
+    waiting: {
+      label: t('guestPage.states.waiting.label', 'On the waiting list'),
+      detail: t(
+        'guestPage.states.waiting.detail',
+        'When it’s your turn, a free place is booked for you. Open this link again to check.',
+      ),
+    },
+    confirmed: {
+      label: t('guestPage.states.confirmed.label', 'Confirmed'),
+      detail: t('guestPage.states.confirmed.detail', 'The place is yours.'),
+    },
+    taken: {
+      label: t('guestPage.states.taken.label', 'Taken'),
+      detail: t('guestPage.states.taken.detail', 'Someone else got this place.'),
+    },
+    refused: {
+      label: t('guestPage.states.refused.label', 'Not booked'),
+      detail: t('guestPage.states.refused.detail', 'The offer has changed, or a limit was reached.'),
+    },
+    cancelling: {
+      label: t('guestPage.states.cancelling.label', 'Cancelling'),
+      detail: t('guestPage.states.cancelling.detail', 'It waits for an organiser to come online.'),
+    },
+    cancelled: {
+      label: t('guestPage.states.cancelled.label', 'Cancelled'),
+      detail: t('guestPage.states.cancelled.detail', 'An organiser cancelled this.'),
+    },
+    conflict: {
+      label: t('guestPage.states.conflict.label', 'Booked twice'),
+      detail: t('guestPage.states.conflict.detail', 'Please ask the organiser who gets this place.'),
+    },
+    removed: {
+      label: t('guestPage.states.removed.label', 'Removed'),
+      detail: t('guestPage.states.removed.detail', 'An organiser removed your answer.'),
+    },
   },
   personal: t('guestPage.personal', 'Your personal link'),
-  personalHelp: t(
-    'guestPage.personalHelp',
-    'Keep it to change your answer, also on another device. Don’t pass it on.',
+  keep: (b: Tag): unknown[] =>
+    rich(
+      'guestPage.keep',
+      '<b>Keep your link</b> to check or change your answer, and don’t pass it on. No e-mail is sent.',
+      { b },
+    ),
+  risks: {
+    week: t('guestPage.risks.week', 'This browser forgets you after seven days without a visit.'),
+    inApp: t(
+      'guestPage.risks.inApp',
+      'You’re in the browser inside an app. It may forget you, and your own browser doesn’t know you.',
+    ),
+  },
+  noDownloads: t(
+    'guestPage.noDownloads',
+    'The browser inside this app may not save files. Copy your link, and paste it into your own browser, such as Safari or Chrome.',
   ),
-  copy: t('guestPage.copy', 'Copy'),
-  copied: t('guestPage.copied', 'Copied'),
+  copied: t('guestPage.copied', 'Copied.'),
+  notCopied: t('guestPage.notCopied', 'Copy the link from here:'),
+  language: t('guestPage.language', 'Language'),
+  translation: t(
+    'guestPage.translation',
+    'A language model translated Peerloom’s own labels. The organiser’s text is as written.',
+  ),
   footer: t('guestPage.footer', 'Peerloom. Encrypted: the server can’t read this.'),
   seatNumber: (place: number) => t('guestPage.seatNumber', 'Seat {place}', { place }),
 });
 
-let translated: ReturnType<typeof translate> | undefined;
-/** The page is one script, evaluated before its catalogue loads. Call this only after `loadLanguage()`. */
-export const words = () => (translated ??= translate());
+const translated = new Map<string, ReturnType<typeof translate>>();
+/** The page is one script, evaluated before its catalogue loads, and its language can change. So never keep the result. */
+export function words(): ReturnType<typeof translate> {
+  const { language } = pageLanguage();
+  const table = translated.get(language) ?? translate();
+  translated.set(language, table);
+  return table;
+}
 
 /** As `nameOf` in the app, whose messages are not in this catalogue. */
 export function shownName(stored: string): string {

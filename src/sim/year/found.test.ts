@@ -5,6 +5,7 @@ import { planLessons, runLessons } from './lessons.ts';
 import { runPeople } from './people/neighbours.ts';
 import { planPeople } from './people/plan.ts';
 import { planYear, settingsOf } from './plan.ts';
+import { planPotluck, runPotluck } from './potluck.ts';
 import { runYear } from './scenario.ts';
 import { planSignUps, runSignUps } from './sign-ups.ts';
 
@@ -71,4 +72,10 @@ test('[BOOK6] [GUEST20] [GUEST21] closing, replies and acting for others keep th
   const { violation, counts } = await runSignUps(planSignUps('4'));
   expect(violation).toBeUndefined();
   expect(Object.keys(counts).sort()).toEqual(['bookingsForOthers', 'closedChecks']);
+});
+
+test('[GUEST20] [GUEST23] guests move up in their order, and see only shared replies', async () => {
+  const { violation, counts } = await runPotluck(planPotluck('0'));
+  expect(violation).toBeUndefined();
+  expect(Object.keys(counts)).toEqual(expect.arrayContaining(['guestsMovedUp', 'sharedReplyChecks']));
 });

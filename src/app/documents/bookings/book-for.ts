@@ -1,19 +1,21 @@
-/** *Book for someone…*, for a person who has phoned, and cancelling any guest's booking. */
+/** *Book for someone…*, for a person who has phoned, also on a waiting list, and cancelling any guest's request. */
 import { html, nothing } from 'lit';
 import { isGuestId } from '../../../base/ids.ts';
 import { deviceOf, type Wish } from '../../../bookings/booking-sheet.ts';
+import { singleAttemptOf } from '../../../bookings/waiting-list.ts';
 import { bookFor, cancelFor } from '../../../guests/members/on-behalf.ts';
 import { plainName } from '../../../guests/members/records.ts';
 import { ask, askFor } from '../../../ui/ask.ts';
 import { tell } from '../../../ui/tell.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import type { Edit } from '../../../workspace/model/edits.ts';
-import { isOpen } from '../../../workspace/model/sheet.ts';
+import { isOpen, isPast } from '../../../workspace/model/sheet.ts';
 import { shownTitle } from '../dates/local-dates.ts';
 import { words as editingWords } from '../editing-words.ts';
 import type { Editing } from '../editing.ts';
 import { checkName, entryOf, nameIn, targetOf, theirNameField } from '../for-someone.ts';
 import type { Line, Wishes } from './line.ts';
+import { isFull, type Standing } from './people-of-line.ts';
 import { replyField, replyIn } from './sign-up.ts';
 import { words } from './organiser-words.ts';
 
@@ -21,6 +23,7 @@ async function bookForSomeone(
   host: HTMLElement,
   editing: Editing,
   { bookable, owners }: Line,
+  waits: boolean,
 ): Promise<void> {
   const seats = Array.from({ length: bookable.places }, (_, at) => at + 1).filter(
     seat => !owners.some(({ place }) => place === seat),
@@ -31,8 +34,12 @@ async function bookForSomeone(
     </select></label
   >`;
   const form = await askFor(
-    { ...words.forSomeone.question, text: shownTitle(bookable) },
-    html`${theirNameField()}${bookable.kind === 'seats' ? seatField : nothing}${replyField(editing)}`,
+    {
+      ...words.forSomeone.question,
+      ...(waits && words.forSomeone.waiting.question),
+      text: shownTitle(bookable),
+    },
+    html`${theirNameField()}${bookable.kind === 'seats' && !waits ? seatField : nothing}${replyField(editing)}`,
     checkName,
   );
   if (form === undefined) return;
@@ -42,7 +49,7 @@ async function bookForSomeone(
       target,
       entryOf(editing, nameIn(form)),
       bookable,
-      Number(form.get('seat')),
+      waits ? 'waiting-list' : Number(form.get('seat')),
       replyIn(form),
     );
     if (wish !== undefined) return cancelling(wish);
@@ -58,11 +65,27 @@ async function bookForSomeone(
   editing.apply(booking);
 }
 
-export const bookForItem = (host: HTMLElement, editing: Editing, line: Line): MenuItem => ({
-  label: words.forSomeone.menu,
-  disabled: !line.hasRoom || line.owners.length >= line.bookable.places,
-  run: () => void bookForSomeone(host, editing, line),
-});
+export function bookForItems(
+  host: HTMLElement,
+  editing: Editing,
+  line: Line,
+  standing: Standing,
+): MenuItem[] {
+  const { bookable, hasRoom, owners } = line;
+  const book = {
+    label: words.forSomeone.menu,
+    disabled: !hasRoom || owners.length >= bookable.places,
+    run: () => void bookForSomeone(host, editing, line, false),
+  };
+  const wait = {
+    label: words.forSomeone.waiting.menu,
+    disabled: !hasRoom,
+    run: () => void bookForSomeone(host, editing, line, true),
+  };
+  return isFull(line, standing) && !isPast(bookable) ? [book, wait] : [book];
+}
+
+type GuestRequest = Pick<Wish, 'name' | 'deviceId' | 'who' | 'place'>;
 
 export const isGuestWish = (wish: string): boolean => isGuestId(deviceOf(wish) ?? '');
 
@@ -70,20 +93,29 @@ export const isGuestWish = (wish: string): boolean => isGuestId(deviceOf(wish) ?
 export function cancelForItems(
   { session, values }: Editing,
   { bookable, owners }: Line,
+  { waiters }: Standing,
   wishes: Wishes,
   isOrganising: boolean,
 ): MenuItem[] {
   const mayCancel = ({ name }: Wish): boolean =>
     isOrganising || owners.some(owner => owner.name === name && owner.isReleasable);
-  const open = wishes
+  const asked = wishes
     .for(bookable)
     .filter(wish => isGuestId(wish.deviceId) && isOpen(wish, session.group) && mayCancel(wish));
+  const waiting = (isOrganising ? waiters : []).flatMap(waiter => {
+    const name = singleAttemptOf(waiter.name);
+    return name === undefined ? [] : { ...waiter, name, place: 0 };
+  });
+  const open: GuestRequest[] = [...asked, ...waiting];
   const [first] = open;
   if (first === undefined) return [];
-  const guestOf = ({ deviceId, who }: Wish): string => plainName(deviceId, who);
-  const option = (wish: Wish) => {
-    const seat = bookable.kind === 'seats' ? `${words.forSomeone.seat} ${String(wish.place)}: ` : '';
-    return html`<option value=${wish.name}>${seat}${guestOf(wish)}</option>`;
+  const guestOf = ({ deviceId, who }: GuestRequest): string => plainName(deviceId, who);
+  const option = (wish: GuestRequest) => {
+    const seat =
+      bookable.kind === 'seats' && wish.place > 0 ? `${words.forSomeone.seat} ${String(wish.place)}: ` : '';
+    return html`<option value=${wish.name}>
+      ${seat}${waiting.some(({ name }) => name === wish.name) ? words.forSomeone.waiting.guest(guestOf(wish)) : guestOf(wish)}
+    </option>`;
   };
   const choose = async (): Promise<string | undefined> => {
     const question = { ...words.forSomeone.cancelQuestion(guestOf(first)), text: shownTitle(bookable) };

@@ -1,5 +1,7 @@
 import type { DocumentId } from '../../../base/ids.ts';
 import { setOfflineSignUp } from '../../../bookings/held-tickets.ts';
+import { questionOf, sharedQuestionKey } from '../../../bookings/sign-up.ts';
+import { replyReader } from '../../../guests/members/guest-requests.ts';
 import { viewerZone } from '../../../base/time-span.ts';
 import { descriptionOf } from '../../../workspace/model/description.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
@@ -37,7 +39,7 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): v
   const { bookables } = sheetOf(session, from);
   const values = session.valuesOf(to);
   values.transact(setLimit(limitOf(session.valuesOf(from).document)));
-  for (const key of ['description', 'question']) {
+  for (const key of ['description', 'question', sharedQuestionKey]) {
     const text = session.valuesOf(from).document.root.get(key);
     if (text !== undefined) values.transact(({ root }) => void root.set(key, text));
   }
@@ -140,6 +142,16 @@ export function asPaper(
   const factsOf = factsOn(session, documentId, sheet);
   const { document } = session.valuesOf(documentId);
   const limit = limitOf(document);
+  const replyTo = replyReader(document);
+  const replies = new Map<string, string[]>();
+  for (const wish of sheet.wishes.filter(one => isOpen(one, session.group))) {
+    const { text } = replyTo(wish.name);
+    if (text !== '')
+      replies.set(wish.resource, [
+        ...(replies.get(wish.resource) ?? []),
+        words.question.reply(wish.who, text),
+      ]);
+  }
   const pages = new Map<string, Bookable[]>();
   for (const slot of sheet.bookables) {
     const { heading } = onPage(slot, pagesBy);
@@ -151,14 +163,23 @@ export function asPaper(
     const { head, cells } = columnsOf(shownFields(slotFields), slots.map(factsOf), [
       fieldWords.label('Booked by'),
     ]);
-    const rows = slots.map(slot => [onPage(slot, pagesBy).row, ...cells(factsOf(slot))]);
+    const hasReplies = slots.some(({ resource }) => replies.has(resource));
+    const rows = slots.map(slot => [
+      onPage(slot, pagesBy).row,
+      ...cells(factsOf(slot)),
+      ...(hasReplies ? [replies.get(slot.resource)?.join('; ') ?? ''] : []),
+    ]);
     return [
       `# ${literal(heading || title)}`,
       heading && literal(title),
       literal(descriptionOf(document)),
       limit === 0 ? '' : words.limit.line(limit, limit),
       markdownTable({
-        head: [pagesBy === 'name' && slots[0]?.when ? words.lists.when : words.lists.what, ...head],
+        head: [
+          pagesBy === 'name' && slots[0]?.when ? words.lists.when : words.lists.what,
+          ...head,
+          ...(hasReplies ? [questionOf(document) || words.lists.replies] : []),
+        ],
         rows,
       }).join('\n'),
     ]

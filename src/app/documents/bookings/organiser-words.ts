@@ -9,6 +9,15 @@ export const words = {
       no: t('bookings.forSomeone.question.no', 'Cancel'),
       yes: t('bookings.forSomeone.question.yes', 'Book'),
     },
+    waiting: {
+      menu: t('bookings.forSomeone.waiting.menu', 'Put someone on the waiting list…'),
+      question: {
+        title: t('bookings.forSomeone.waiting.title', 'Put someone on the waiting list'),
+        yes: t('bookings.forSomeone.waiting.yes', 'Add'),
+      },
+      guest: (name: string): string =>
+        t('bookings.forSomeone.waiting.guest', '{name} (waiting list)', { name }),
+    },
     seat: t('bookings.forSomeone.seat', 'Seat'),
     cancel: t('bookings.forSomeone.cancel', 'Cancel for them…'),
     cancelWhose: t('bookings.forSomeone.cancelWhose', 'Cancel a guest’s booking?'),

@@ -2,12 +2,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Bookable } from '../../../bookings/booking-sheet.ts';
 import { joinWaitingList, leaveWaitingList } from '../../../bookings/waiting-list.ts';
+import { ask } from '../../../ui/ask.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { Editing } from '../editing.ts';
 import type { Edit } from '../../../workspace/model/edits.ts';
 import type { Allowance } from '../../../workspace/model/allowance.ts';
 import type { Line } from './line.ts';
+import { warningOf } from './sign-up.ts';
 import { words } from './words.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 
@@ -56,25 +58,42 @@ const leaving =
     return joining(editing, bookable);
   };
 
-function mayJoin({ bookable, owners, asked }: Line, { waiters, mayAsk }: Standing): boolean {
-  const isFull = owners.length + waiters.length >= bookable.places;
+function join(editing: Editing, bookable: Bookable, warnings: readonly string[]): void {
+  const apply = (): void => editing.apply(joining(editing, bookable));
+  if (warnings.length === 0) apply();
+  else void ask(warningOf(warnings, words.waiting.join)).then(isAgreed => isAgreed && apply());
+}
+
+/** Free places go to the waiting list first. */
+export const isFull = ({ bookable, owners }: Line, { waiters }: Standing): boolean =>
+  owners.length + waiters.length >= bookable.places;
+
+function mayJoin(line: Line, standing: Standing): boolean {
+  const { bookable, owners, asked } = line;
+  const { waiters, mayAsk } = standing;
   const hasIt = bookable.kind === 'slot' && (asked.length > 0 || owners.some(({ isMine }) => isMine));
-  return isFull && !hasIt && mayAsk && !waiters.some(({ isMine }) => isMine);
+  return isFull(line, standing) && !hasIt && mayAsk && !waiters.some(({ isMine }) => isMine);
 }
 /** A slot that is only text keeps its plain line until somebody waits for it. */
 const isPlain = ({ kind, when }: Bookable, { waiters }: Standing): boolean =>
   kind === 'slot' && when === undefined && waiters.length === 0;
 
 /** For a line's menu, where the line has no button. */
-export function joinItems(editing: Editing, line: Line, standing: Standing): MenuItem[] {
+export function joinItems(
+  editing: Editing,
+  line: Line,
+  standing: Standing,
+  warnings: () => string[],
+): MenuItem[] {
   if (!mayJoin(line, standing) || !isPlain(line.bookable, standing)) return [];
-  return [{ label: words.waiting.join, run: () => editing.apply(joining(editing, line.bookable)) }];
+  return [{ label: words.waiting.join, run: () => join(editing, line.bookable, warnings()) }];
 }
 
 export function joinButton(
   editing: Editing,
   line: Line,
   standing: Standing,
+  warnings: () => string[],
 ): TemplateResult | typeof nothing {
   const { bookable } = line;
   if (!mayJoin(line, standing) || isPlain(bookable, standing)) return nothing;
@@ -82,7 +101,7 @@ export function joinButton(
     type="button"
     class="button quiet"
     aria-label="${words.waiting.join}: ${fullTitle(bookable)}"
-    @click=${() => editing.apply(joining(editing, bookable))}
+    @click=${() => join(editing, bookable, warnings())}
   >
     ${words.waiting.join}
   </button>`;

@@ -1,7 +1,8 @@
 /** A sheet's question and its closing, on the members' screen. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { noReply, type SheetReply } from '../../../base/sheet-reply.ts';
-import type { Wish } from '../../../bookings/booking-sheet.ts';
+import { isOverlapping } from '../../../base/time-span.ts';
+import type { Bookable, Wish } from '../../../bookings/booking-sheet.ts';
 import {
   closingKey,
   closingOf,
@@ -13,9 +14,10 @@ import {
 } from '../../../bookings/sign-up.ts';
 import { guestLimits } from '../../../guests/limits.ts';
 import { isLate, replyOf } from '../../../guests/members/guest-requests.ts';
-import { askFor } from '../../../ui/ask.ts';
+import { ask, askFor, type Question } from '../../../ui/ask.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { setValue, type Edit } from '../../../workspace/model/edits.ts';
+import { fullTitle } from '../dates/local-dates.ts';
 import type { Editing } from '../editing.ts';
 import { words } from './words.ts';
 
@@ -40,11 +42,35 @@ export const replyIn = (form: FormData): SheetReply => ({
   isShared: form.has('told'),
 });
 
-/** Calls `book` at once if the sheet has no question, and not at all if the person goes back. */
-export function withReply(editing: Editing, book: (reply: SheetReply) => void): void {
+/** What speaks against another place in `chosen`, for a person who has asked for `own` already. */
+export function warningsFor(chosen: readonly Bookable[], own: readonly Bookable[]): string[] {
+  const warnings = chosen.flatMap(slot =>
+    own.flatMap(other => {
+      if (other.resource === slot.resource) return words.warning.secondPlace(fullTitle(other));
+      return isOverlapping(other.when, slot.when) ? words.warning.overlap(fullTitle(other)) : [];
+    }),
+  );
+  return [...new Set(warnings)];
+}
+
+export const warningOf = (warnings: readonly string[], yes = words.warning.yes): Question => ({
+  title: words.warning.title,
+  text: warnings.join(' '),
+  no: words.question.asking.no,
+  yes,
+});
+
+/** Calls `book` at once if there is no question and no warning, and not at all if the person goes back. */
+export function askBeforeBooking(
+  editing: Editing,
+  warnings: readonly string[],
+  book: (reply: SheetReply) => void,
+): void {
   const field = replyField(editing);
-  if (field === nothing) book(noReply);
-  else void askFor(words.question.asking, field).then(form => form && book(replyIn(form)));
+  const question = warnings.length > 0 ? warningOf(warnings) : words.question.asking;
+  if (field !== nothing) void askFor(question, field).then(form => form && book(replyIn(form)));
+  else if (warnings.length > 0) void ask(question).then(isAgreed => isAgreed && book(noReply));
+  else book(noReply);
 }
 
 const settingQuestion =

@@ -133,6 +133,14 @@ export const words = {
     reply: (who: string, reply: string): string =>
       t('bookings.question.reply', '{who}: “{reply}”', { who: nameOf(who), reply }),
   },
+  warning: {
+    title: t('bookings.warning.title', 'Another place?'),
+    secondPlace: (title: string): string =>
+      t('bookings.warning.secondPlace', 'You have already asked for a place in “{title}”.', { title }),
+    overlap: (title: string): string =>
+      t('bookings.warning.overlap', 'You have already asked for a place at that time: {title}.', { title }),
+    yes: t('bookings.warning.yes', 'Book anyway'),
+  },
   closing: {
     close: t('bookings.closing.close', 'Close sign-up'),
     reopen: t('bookings.closing.reopen', 'Reopen sign-up'),
@@ -147,6 +155,7 @@ export const words = {
   },
   noPlace: (count: number): string => t('bookings.noPlace', 'Asked and got no place ({count})', { count }),
   lists: {
+    replies: t('bookings.lists.replies', 'Replies'),
     print: {
       name: t('bookings.lists.print.name', 'Print a page for each name'),
       day: t('bookings.lists.print.day', 'Print a page for each day'),

@@ -450,4 +450,41 @@ test('the CSV has a row for each confirmed booking, and replies stay text', () =
     expect.stringMatching(/^,,,Bus,Bo,"?'=1\+1"?,1$/),
     ',,,Bus,Cy,"Tea, cake",2',
   ]);
+  expect(asPaper(session, sheetId, 'Boats')).toMatch(/\| Replies +\|.*Bo: “=1\+1”; Cy: “Tea, cake”/s);
 });
+
+test(
+  'a member is asked before a second place in one slot, and before one at the same time',
+  { tags: 'rest' },
+  async () => {
+    const values = session.valuesOf(sheetId);
+    const wishes = () => readBookings(values.document, sheetId).wishes;
+    for (const [label, startMs] of [
+      ['Bar', 4e12],
+      ['Gate', 4e12 + 1e6],
+    ] as const) {
+      const when = { label, startMs, endMs: startMs + 2e6, zone: 'UTC', isAllDay: false };
+      values.transact(
+        document => void addBookable(document, { title: datedTitle(when), kind: 'slot', places: 1, when }),
+      );
+    }
+    const { bookables } = readBookings(values.document, sheetId);
+    wishOf(
+      session.deviceId,
+      'Yoko',
+      1,
+      bookables.findIndex(({ when }) => when?.label === 'Bar'),
+      1,
+    );
+    open();
+    await page.getByRole('button', { name: /^Book Gate/ }).click();
+    await expect.element(page.getByRole('dialog')).toHaveTextContent('a place at that time: Bar');
+    await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
+    await page.getByRole('button', { name: 'Seat 1, free' }).click();
+    await page.getByRole('button', { name: 'Seat 2, free' }).click();
+    await expect.element(page.getByRole('dialog')).toHaveTextContent('already asked for a place in “Supper”');
+    expect(wishes()).toHaveLength(2);
+    await page.getByRole('button', { name: 'Book anyway' }).click();
+    await expect.poll(wishes).toHaveLength(3);
+  },
+);

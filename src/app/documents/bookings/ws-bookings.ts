@@ -15,12 +15,12 @@ import { addForm } from './add-form.ts';
 import { Agenda, titleOf } from './agenda.ts';
 import { isPast, partiesOf, isOpen } from '../../../workspace/model/sheet.ts';
 import { agendaStyles } from './agenda.styles.ts';
-import { allowanceOf } from '../../../workspace/model/allowance.ts';
-import { bookForItem, cancelForItems, isGuestWish } from './book-for.ts';
+import { allowanceOf, type Allowance } from '../../../workspace/model/allowance.ts';
+import { bookForItems, cancelForItems, isGuestWish } from './book-for.ts';
 import { decidingLine, decidingOf, footOf, optionsOf, founderName, waitingOffers } from './foot.ts';
 import { noPlaceList, refusedGuests, type Miss } from './no-place.ts';
 import { holdersOf, joinButton, joinItems, waitersOf, type Standing } from './people-of-line.ts';
-import { notesOn, withReply } from './sign-up.ts';
+import { askBeforeBooking, notesOn, warningsFor } from './sign-up.ts';
 import { conflictsOf } from './take-over.ts';
 import { awaitedOf, noRoomWords, type WishWords } from '../../../ui/booking-words.ts';
 import { conflictsIn } from '../../../bookings/conflicts.ts';
@@ -151,7 +151,25 @@ export class WsBookings extends DocumentScreen {
     this.#ask([{ bookable, place }], isHeld);
   }
   #ask(chosen: readonly Chosen[], isHeld = false): void {
-    withReply(this.editing, reply => this.editing.apply(this.#asking(chosen, isHeld, reply)));
+    const warnings = this.#warningsFor(chosen.map(({ bookable }) => bookable));
+    askBeforeBooking(this.editing, warnings, reply =>
+      this.editing.apply(this.#asking(chosen, isHeld, reply)),
+    );
+  }
+  #warningsFor(chosen: readonly Bookable[]): string[] {
+    const { document } = this.editing.values;
+    const { waiting } = allowanceOf(document, this.documentId, this.#sheet, this.group, this.viewer);
+    return warningsFor(
+      chosen,
+      this.#sheet.bookables.filter(bookable => this.#isMine(bookable, waiting)),
+    );
+  }
+  /** This person has it, has asked for it, or waits for it. */
+  #isMine(bookable: Bookable, waiting: Allowance['waiting']): boolean {
+    return (
+      this.#wishes.for(bookable).some(wish => this.#wishes.isMine(wish.name) && isOpen(wish, this.group)) ||
+      waiting.get(bookable.resource)?.some(({ isMine }) => isMine) === true
+    );
   }
   /**
    * Several places are one joint booking. Undoing a request cancels it. Undoing that asks again, and
@@ -196,7 +214,7 @@ export class WsBookings extends DocumentScreen {
 
   /** A ticket that this device has in hand is given out at once, also by a device alone. */
   #take(bookable: Bookable): void {
-    withReply(this.editing, reply =>
+    askBeforeBooking(this.editing, this.#warningsFor([bookable]), reply =>
       this.group.take(bookable.resource, name =>
         this.editing.apply(this.#asking([{ bookable, place: 0 }], false, reply, name)),
       ),
@@ -223,9 +241,9 @@ export class WsBookings extends DocumentScreen {
         disabled: !hasRoom || owners.length >= places,
         run: () => this.#wish(bookable, kind === 'slot' ? 1 : 0, true),
       },
-      ...joinItems(this.editing, line, standing),
-      ...(this.isOrganising ? [bookForItem(this, this.editing, line)] : []),
-      ...cancelForItems(this.editing, line, this.#wishes, this.isOrganising),
+      ...joinItems(this.editing, line, standing, () => this.#warningsFor([bookable])),
+      ...(this.isOrganising ? bookForItems(this, this.editing, line, standing) : []),
+      ...cancelForItems(this.editing, line, standing, this.#wishes, this.isOrganising),
       ...(kind === 'slot' || places >= placesMax || !this.isOrganising
         ? []
         : [
@@ -298,7 +316,7 @@ export class WsBookings extends DocumentScreen {
       <div class="line">
         ${isRenamed ? this.renameField(bookable.id, words.bookable) : titleOf(bookable)}
         ${line.hasRoom ? nothing : html`<span class="left">${words.full}</span>`}
-        ${joinButton(this.editing, line, standing)}
+        ${joinButton(this.editing, line, standing, () => this.#warningsFor([bookable]))}
         ${kind === 'slot' ? slotControl(offered, isAwaited, this.#selection, book) : nothing}
         ${kind === 'tickets' ? ticketControl(offered, () => this.#take(bookable)) : nothing}
         ${
@@ -407,9 +425,7 @@ export class WsBookings extends DocumentScreen {
               ${words.add.dates}
             </button>`
           : undefined,
-        isMine: bookable =>
-          this.#wishes.for(bookable).some(wish => this.#wishes.isMine(wish.name) && isOpen(wish, group)) ||
-          waiting.get(bookable.resource)?.some(({ isMine }) => isMine) === true,
+        isMine: bookable => this.#isMine(bookable, waiting),
         isUndecided: bookable =>
           this.#wishes.for(bookable).some(wish => isOpen(wish, group) && group.wish(wish.name) === undefined),
         brief: bookable => briefOf(bookable, lineOf(bookable).owners),

@@ -49,6 +49,10 @@ export function programAround({ userAgent, isInstalled, isTelegram }: Surroundin
   return isWebView ? unnamed : undefined;
 }
 
+/** WebKit deletes a site's storage after seven days of use without a visit. Every browser on an iPhone is WebKit. */
+export const forgetsAfterAWeek = ({ userAgent, isInstalled }: Surroundings): boolean =>
+  !isInstalled && userAgent.includes('AppleWebKit/') && !/Chrom(?:e|ium)\//.test(userAgent);
+
 export function surroundings(): Surroundings {
   return {
     userAgent: navigator.userAgent,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { programAround } from './app-browser.ts';
+import { forgetsAfterAWeek, programAround } from './app-browser.ts';
 
 const iPhone =
   'Mozilla/5.0 (iPhone; CPU iPhone OS 18_4 like Mac OS X) AppleWebKit/605.1.15 (KHTML, like Gecko)';
@@ -49,4 +49,14 @@ test.each([
 
 test('nor is an app on the home screen, which calls itself the same as one', () => {
   expect(around(`${iPhone} Mobile/15E148`, { isInstalled: true })).toBeUndefined();
+});
+
+test.each([
+  [true, `${iPhone} Version/18.4 Mobile/15E148 Safari/604.1`],
+  [true, `${iPhone} CriOS/137.0.7151.79 Mobile/15E148 Safari/604.1`],
+  [false, webView],
+  [false, 'Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0'],
+])('[GUEST26] whether it forgets after a week is %s: %s', (forgets, userAgent) => {
+  expect(forgetsAfterAWeek({ userAgent, isInstalled: false, isTelegram: false })).toBe(forgets);
+  expect(forgetsAfterAWeek({ userAgent, isInstalled: true, isTelegram: false })).toBe(false);
 });

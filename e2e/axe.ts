@@ -13,7 +13,7 @@ interface Violation {
 }
 
 /** Injected past the page's own policy, as a browser extension is. */
-export async function faultsOf(page: Page, screen: string): Promise<string[]> {
+export async function faultsOf(page: Page, screen: string, countsMinor = false): Promise<string[]> {
   await page.evaluate(atRest);
   const found = await page.evaluate(async () => {
     const { axe } = globalThis as unknown as { axe: { run(): Promise<{ violations: Violation[] }> } };
@@ -22,7 +22,7 @@ export async function faultsOf(page: Page, screen: string): Promise<string[]> {
   const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   return [
     ...found
-      .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+      .filter(({ impact }) => countsMinor || impact === 'serious' || impact === 'critical')
       .map(({ id, nodes }) => `${screen}: ${id}: ${nodes.map(({ html }) => html.slice(0, 200)).join(' | ')}`),
     ...(wide > 0 ? [`${screen}: ${String(wide)} px wider than the window`] : []),
   ];

@@ -71,6 +71,10 @@ export class Booker {
   async book(title: string): Promise<void> {
     await this.page.getByRole('button', { name: `Book ${title}` }).click();
   }
+  /** Answers the warning before a second place in one slot, or at one time. */
+  async bookAnyway(): Promise<void> {
+    await this.page.getByRole('button', { name: 'Book anyway' }).click();
+  }
   async hold(title: string): Promise<void> {
     await this.page.getByRole('button', { name: `${title}: more` }).click();
     await this.page.getByRole('menuitem', { name: 'Hold it for now' }).click();

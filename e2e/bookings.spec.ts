@@ -207,6 +207,7 @@ test('seats and tickets, by keyboard, on a phone as well @slow', async ({ browse
   await expect(bo.page.getByRole('button', { name: 'Seat 3, Ana’s' })).toBeVisible();
   for (let n = 1; n <= 2; n++) {
     await bo.page.getByRole('button', { name: 'Sign up: Raffle' }).tap();
+    if (n > 1) await bo.bookAnyway();
     await expect(bo.wish('Raffle').filter({ hasText: /^Confirmed/ })).toHaveCount(n);
   }
   await expect(page.getByRole('button', { name: 'Sign up: Raffle' })).toBeDisabled();
@@ -235,6 +236,7 @@ test('a ticket that a device has in hand is certain at once while nobody else is
   await take.click();
   await expect(bo.wish('Lantern')).toHaveText(/Confirmed/);
   await take.click();
+  await bo.bookAnyway();
   await expect(bo.wish('Lantern').last()).toHaveText(/^Requested\. Waiting for Ana/);
   await bo.writer.switchNetwork(true);
   await expect(bo.wish('Lantern')).toHaveText([/Confirmed/, /Confirmed/]);
@@ -268,7 +270,10 @@ test('[BOOK4] the last place waits for the device that holds it, until the organ
   const signUp = ({ page }: Booker) => page.getByRole('button', { name: 'Sign up: Lantern' }).click();
   await signUp(bo);
   await expect(bo.wish('Lantern')).toHaveText(/Confirmed/);
-  for (let n = 0; n < 12; n++) await signUp(ana);
+  for (let n = 0; n < 12; n++) {
+    await signUp(ana);
+    if (n > 0) await ana.bookAnyway();
+  }
   const confirmed = ana.wish('Lantern').filter({ hasText: 'Confirmed' });
   await expect(confirmed).toHaveCount(11);
   await expect(ana.wish('Lantern').last()).toHaveText(/set aside for offline sign-up by Bo/);

@@ -14,7 +14,9 @@ import { askToRemove, pressAndFollow, unfold } from './access-screens.ts';
 import { Booker } from './booking.ts';
 import {
   ask,
+  askOnReleasedPage,
   button,
+  cancel,
   choose,
   comesToSay,
   invitationOf,
@@ -22,6 +24,7 @@ import {
   main,
   makeLink,
   member,
+  ownBookings,
   phone,
 } from './guest-screens.ts';
 import { releasedPath } from './released/unpack.ts';
@@ -111,14 +114,14 @@ test('three guests answer on phones while the organiser is away, two of them for
   await ask(quin, 'Quentin', 'Grill');
   await expect(main(quin)).toContainText('Antworten anderer: 1');
   await ask(ravi, markup, 'Cakes');
-  await expect(main(pia)).toContainText(/Updated [^]* waits for an organiser/);
+  await expect(main(pia)).toContainText(/Requested, not confirmed yet[^]*Updated /);
   await look(ravi, 'guest-sent');
 
   const back = new Booker(await Writer.open(laptop, server.url), ana.name);
   const { page } = back;
-  await expect(main(pia)).toContainText('Confirmed.');
-  await expect(main(quin)).toContainText('Vergeben.');
-  await expect(main(ravi)).toContainText('Confirmé.');
+  await expect(main(pia)).toContainText('Confirmed');
+  await expect(main(quin)).toContainText('Vergeben');
+  await expect(main(ravi)).toContainText('Confirmé');
   await look(quin, 'guest-taken');
   await back.go('Shifts Has a guest link');
   await expect(back.bookable('Grill')).toContainText('Philippa (guest)');
@@ -153,21 +156,21 @@ test('three guests answer on phones while the organiser is away, two of them for
       ...session.catalogue.document.map('documents').keys(),
     ];
   });
-  const hidden = ['Minutes', 'Anastasia', 'Philippa', 'Quentin', '*Ravi*', ...ids];
+  const hidden = ['Minutes', 'Philippa', 'Quentin', '*Ravi*', ...ids];
   const view = JSON.stringify((await scripted(link)).view);
   expect(['Grill', ...hidden].filter(word => view.includes(word))).toEqual(['Grill']);
+  expect(view.match(/Anastasia[^"]*/g)).toEqual(['Anastasia invites you', 'Anastasia']);
   const files = await readdir(folder, { recursive: true });
   const disk = (
     await Promise.all(files.map(name => readFile(join(folder, name), 'latin1').catch(() => '')))
   ).join();
   expect(disk.length).toBeGreaterThan(view.length);
-  expect(['Grill', 'Shifts', ...hidden].filter(word => disk.includes(word))).toEqual([]);
+  expect(['Grill', 'Shifts', 'Anastasia', ...hidden].filter(word => disk.includes(word))).toEqual([]);
 
-  await button(pia, 'Copy personal link: Philippa').tap();
+  await button(pia, 'Copy my link').tap();
   const tablet = await phone(browser, await pia.getByLabel('Your personal link').inputValue(), 'es-MX');
-  await expect(tablet.getByLabel('Tu nombre')).toHaveValue('Philippa');
-  await button(tablet, /^Cancelar/).tap();
-  await button(tablet, 'Cancelar la reserva').tap();
+  await expect(button(tablet, 'Cambiar el nombre: Philippa')).toBeVisible();
+  await cancel(tablet, 'Grill');
   await expect(back.bookable('Grill')).not.toContainText('Philippa');
 
   await page.setViewportSize({ width: 375, height: 800 });
@@ -182,7 +185,7 @@ test('three guests answer on phones while the organiser is away, two of them for
   await look(page, 'dialog');
   await button(page, 'Remove selected…').click();
   await button(page, 'Remove').click();
-  await comesToSay(ravi, 'Supprimé.');
+  await comesToSay(ravi, 'Supprimé');
   await expect(back.bookable('Cakes')).not.toContainText('Ravi');
   await button(page, 'End link…').click();
   await button(page, 'End link').click();
@@ -213,12 +216,11 @@ test('with an always-on copy the last place is decided without the organiser @sl
   // Quin's page keeps showing the place as free.
   await quin.context().setOffline(true);
   await ask(pia, 'Pia', 'Grill');
-  await quin.getByLabel('Your name').fill('Quin');
-  await button(quin, /^Book: Grill/).tap();
-  await expect(main(quin)).toContainText('Not sent yet.');
+  await ask(quin, 'Quin', 'Grill');
+  await expect(main(quin)).toContainText('Not sent yet');
   await quin.context().setOffline(false);
-  await expect(main(pia)).toContainText('Confirmed.');
-  await expect(main(quin)).toContainText('Taken.');
+  await expect(main(pia)).toContainText('Confirmed');
+  await expect(main(quin)).toContainText('Taken');
 });
 
 test('200 guests behind one address count once, for two members and a tab of c55d35de @slow', async ({
@@ -309,7 +311,8 @@ test('a moved date asks members and guests again, a cut link stays a partition, 
   await pia.getByLabel('Yes').first().check();
   await pia.getByLabel('No', { exact: true }).last().check();
   await button(pia, 'Send').tap();
-  await expect(main(pia)).toContainText(`Yes: 2 · ${markup} · Bo`);
+  await expect(main(pia)).toContainText('2 yes');
+  await expect(main(pia)).toContainText(`Yes ${markup}, Bo`);
   await look(pia, 'guest-poll');
 
   await choose(page, /^Sat 3 Apr.*more/, 'Edit…');
@@ -426,7 +429,7 @@ test('a father answers for two, a member is led to the app, and the chosen date 
   }
   await expect(page.locator('th.person')).toHaveText(['Mia (guest)', 'Tom (guest)']);
   await dad.getByLabel('Yes').last().check();
-  await expect(main(dad)).toContainText('Changed. Press Send');
+  await expect(main(dad)).toContainText('Not sent yet 2 of 2 dates answered');
   await button(dad, 'Mia').tap();
   await expect(dad.getByLabel('Yes').last()).not.toBeChecked();
   await button(dad, 'Withdraw my answer').tap();
@@ -478,14 +481,14 @@ for (const commit of ['a7ae960a', 'faf9f73f'])
         route.fulfill({ path: join(releasedPath(commit, 'app'), new URL(route.request().url()).pathname) }),
       );
       await pia.goto(link);
-      await ask(pia, 'Pia', 'Grill');
+      await askOnReleasedPage(pia, 'Pia', 'Grill');
       await expect(main(pia)).toContainText('Confirmed.');
       await pia.unrouteAll();
-      await comesToSay(pia, 'Add to calendar');
+      await comesToSay(pia, 'Copy my link');
       const askedMs = performance.now();
       await button(pia, /^Book: Cakes/).tap();
-      await button(pia, 'Book anyway').tap();
-      await expect(pia.getByRole('region').getByText('The place is yours')).toHaveCount(2);
+      await button(pia, 'Request it anyway').tap();
+      await expect(ownBookings(pia).getByText('Confirmed', { exact: true })).toHaveCount(2);
       info.annotations.push({
         type: 'confirmed after ms',
         description: (performance.now() - askedMs).toFixed(0),

@@ -1,6 +1,6 @@
 /** Members and guests, as the tests of guest links drive them. With PEERLOOM_SHOTS=DIR each screen is saved there. */
 import { join } from 'node:path';
-import type { Browser, Page } from '@playwright/test';
+import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { takeLink } from './access-screens.ts';
 import { axeSource, faultsOf } from './axe.ts';
 import { Booker } from './booking.ts';
@@ -14,7 +14,8 @@ export const main = (page: Page) => page.getByRole('main');
 
 export async function look(page: Page, name: string): Promise<void> {
   if (await page.evaluate(() => !('axe' in globalThis))) await page.evaluate(axeSource);
-  expect.soft(await faultsOf(page, name)).toEqual([]);
+  // The guests' page has no finding of any weight.
+  expect.soft(await faultsOf(page, name, page.url().includes('guest.html'))).toEqual([]);
   const folder = process.env.PEERLOOM_SHOTS;
   if (folder === undefined) return;
   for (const colorScheme of ['dark', 'light'] as const) {
@@ -22,8 +23,17 @@ export async function look(page: Page, name: string): Promise<void> {
     await page.screenshot({ path: join(folder, `${name}-${colorScheme}.png`), animations: 'disabled' });
   }
 }
-export async function member(browser: Browser, url: string, name: string): Promise<Booker> {
-  const context = await browser.newContext({ ...berlin, permissions: ['clipboard-read', 'clipboard-write'] });
+export async function member(
+  browser: Browser,
+  url: string,
+  name: string,
+  options: BrowserContextOptions = {},
+): Promise<Booker> {
+  const context = await browser.newContext({
+    ...berlin,
+    ...options,
+    permissions: ['clipboard-read', 'clipboard-write'],
+  });
   return new Booker(await Writer.open(context, url, name), name);
 }
 export async function phone(
@@ -31,11 +41,13 @@ export async function phone(
   link: string,
   locale = 'en-GB',
   colorScheme: 'light' | 'dark' = 'light',
+  userAgent?: string,
 ): Promise<Page> {
   const context = await browser.newContext({
     ...berlin,
     locale,
     colorScheme,
+    ...(userAgent && { userAgent }),
     viewport: { width: 375, height: 800 },
     isMobile: true,
     hasTouch: true,
@@ -45,14 +57,33 @@ export async function phone(
   await page.goto(link);
   return page;
 }
-export async function ask(guest: Page, name: string, slot: string, reply?: string): Promise<void> {
+export const slot = (guest: Page, title: string) => button(guest, new RegExp(`: ${title}`));
+export const ownBookings = (guest: Page) => guest.getByRole('region', { name: 'Your bookings' });
+
+/** Asks for a place or, if there is none, joins the waiting list. It works in every language. */
+export async function ask(guest: Page, name: string, title: string, reply?: string): Promise<void> {
+  await expect(guest.locator('[aria-busy=true]')).toHaveCount(0);
+  const before = await guest.locator('.booking').count();
+  await slot(guest, title).tap();
   await guest.locator('#name').fill(name);
-  await button(guest, new RegExp(`: ${slot}`)).tap();
-  if (reply !== undefined) {
-    await guest.locator('#reply').fill(reply);
-    await guest.keyboard.press('Enter');
-  }
-  await expect(main(guest)).toContainText(/Sent\.|Confirmed\.|Gesendet\.|Envoyé\./);
+  if (reply !== undefined) await guest.locator('#reply').fill(reply);
+  await guest.locator('dialog .primary').tap();
+  await expect(guest.locator('.booking')).toHaveCount(before + 1);
+  await expect(guest.locator('[aria-busy=true]')).toHaveCount(0);
+}
+/** Pages up to 1.3 take the name first. */
+export async function askOnReleasedPage(guest: Page, name: string, title: string): Promise<void> {
+  await guest.locator('#name').fill(name);
+  await slot(guest, title).tap();
+  await expect(main(guest)).toContainText(/Sent\.|Confirmed\./);
+}
+/** It works in every language. */
+export async function cancel(guest: Page, title: string): Promise<void> {
+  await guest.locator('.booking', { hasText: title }).first().tap();
+  await guest.locator('dialog [value=cancel]').tap();
+  await guest.locator('dialog .primary').tap();
+  await expect(guest.getByRole('dialog')).toHaveCount(0);
+  await expect(guest.locator('[aria-busy=true]')).toHaveCount(0);
 }
 /** Reloads until it says so: a page that waits for nothing looks only once a minute. */
 export const comesToSay = (guest: Page, text: string) =>

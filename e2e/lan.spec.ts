@@ -60,9 +60,10 @@ async function phoneJoinsAndBooks(ana: Writer, browser: Browser, origin: string)
   await expect(page.getByRole('dialog')).toContainText('Guests see the latest version');
   const pia = await browser.newPage(phone);
   await pia.goto(await page.getByRole('textbox', { name: 'Guest link' }).inputValue());
+  await press(pia, 'Book: Grill, Free');
   await pia.getByLabel('Your name').fill('Pia');
-  await press(pia, 'Book: Grill');
-  await expect(pia.getByRole('main')).toContainText('Confirmed.');
+  await press(pia, 'Request this place');
+  await expect(pia.getByRole('main')).toContainText('Confirmed');
 
   await page.keyboard.press('Escape');
   await toSettings(page);

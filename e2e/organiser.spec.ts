@@ -58,6 +58,7 @@ test('a series is corrected, printed and deleted, and a tie is settled @slow', a
     /17:00–20:00[^]*of 4/,
   ]);
   await button(page, /^Sign up: East, Sat 27 Mar/).click();
+  await ana.bookAnyway();
   await expect(ana.bookable('East').nth(1).getByText('Confirmed')).toHaveCount(2);
   await choose(page, /^East, Sat 27 Mar.*more/, 'Edit…');
   await page.getByRole('spinbutton', { name: 'Places' }).fill('1');
@@ -68,6 +69,7 @@ test('a series is corrected, printed and deleted, and a tie is settled @slow', a
   await button(page, 'Save').click();
   await expect(ana.bookable('East').nth(1)).toContainText('1 of 3 left');
   await button(page, /^Sign up: East, Sat 27 Mar/).click();
+  await ana.bookAnyway();
   await expect(ana.bookable('East').nth(1)).toContainText('0 of 3 left');
   await page.getByText('How bookings work').click();
   await choose(page, /^West, Sat 27 Mar.*more/, 'Remove this and following');

@@ -1,12 +1,23 @@
 /** A parents' evening on phones, from an empty browser to the list on the door. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { ask, button, choose, comesToSay, look, main, makeLink, member, phone } from './guest-screens.ts';
+import {
+  ask,
+  button,
+  cancel,
+  choose,
+  comesToSay,
+  look,
+  main,
+  makeLink,
+  member,
+  ownBookings,
+  phone,
+} from './guest-screens.ts';
 import { expect, test } from './test.ts';
 
 const teachers = ['Ms Lind', 'Mr Okoye', 'Dr Weiß', 'Mx Tran'];
 const dialog = (page: Page) => page.getByRole('dialog');
-const own = (page: Page) => page.getByRole('region', { name: 'Your bookings' });
 const time = (page: Page, teacher: string, from: string) =>
   button(page, new RegExp(`^Book: ${teacher}.*, ${from}`));
 const slotMenu = (teacher: string, from: string) => new RegExp(`^${teacher}.* ${from}–.*: more`);
@@ -15,13 +26,8 @@ async function download(page: Page, act: () => Promise<unknown>): Promise<string
   const [file] = await Promise.all([page.waitForEvent('download'), act()]);
   return readFile(await file.path(), 'utf8');
 }
-async function book(page: Page, teacher: string, from: string, reply = ''): Promise<void> {
-  await time(page, teacher, from).tap();
-  await dialog(page).getByLabel('What is it about?').fill(reply);
-  await button(page, 'Book').tap();
-  await expect(own(page)).toContainText(new RegExp(`${teacher}[^:]*${from}`));
-  await expect(page.locator('[aria-busy=true]')).toHaveCount(0);
-}
+const book = (page: Page, name: string, teacher: string, from: string, reply = ''): Promise<void> =>
+  ask(page, name, `${teacher}.*, ${from}`, reply);
 
 test('four teachers, a family, a caller, a cancellation, a moved time, and a page for each door @rest', async ({
   browser,
@@ -72,27 +78,24 @@ test('four teachers, a family, a caller, a cancellation, a moved time, and a pag
   await ana.close();
 
   const dad = await phone(browser, link);
-  await dad.getByLabel('Your name').fill('Mia');
   await look(dad, 'evening-guest');
-  await book(dad, 'Ms Lind', '16:00', '=1+1 <b>marks</b>');
+  await book(dad, 'Mia', 'Ms Lind', '16:00', '=1+1 <b>marks</b>');
   await button(dad, 'Answer for someone else').tap();
-  await dad.getByLabel('Your name').fill('Tom');
   await time(dad, 'Mx Tran', '16:00').tap();
   await expect(dialog(dad)).toContainText('Mia has already asked for a place at that time');
   await look(dad, 'evening-clash');
-  await button(dad, 'Back').tap();
-  await book(dad, 'Mx Tran', '16:10');
-  await expect(own(dad).getByText('You are first in line')).toHaveCount(2);
+  await button(dad, 'Close').tap();
+  await book(dad, 'Tom', 'Mx Tran', '16:10');
+  await expect(ownBookings(dad).getByText('You are first in line')).toHaveCount(2);
   await expect(dad.getByRole('status').getByText('You are first in line')).toBeInViewport();
   await look(dad, 'evening-sent');
   expect(await dad.evaluate(() => document.documentElement.scrollHeight / innerHeight)).toBeLessThanOrEqual(
     4,
   );
   const mum = await phone(browser, link);
-  await mum.getByLabel('Your name').fill('Una');
-  await book(mum, 'Ms Lind', '16:00');
-  await expect(own(mum)).toContainText('Others have asked too');
-  await book(mum, 'Dr Weiß', '17:00');
+  await book(mum, 'Una', 'Ms Lind', '16:00');
+  await expect(ownBookings(mum)).toContainText('Others have asked too');
+  await book(mum, 'Una', 'Dr Weiß', '17:00');
 
   ana = await ana.context().newPage();
   await ana.goto(address);
@@ -107,8 +110,15 @@ test('four teachers, a family, a caller, a cancellation, a moved time, and a pag
     await button(ana, 'Book').tap();
   }
   await expect(main(ana)).toContainText('5 bookings');
-  await comesToSay(dad, 'Confirmed.');
-  const calendar = () => download(dad, () => button(dad, 'Add to calendar').first().tap());
+  await comesToSay(dad, 'Confirmed');
+  const calendar = async (): Promise<string> => {
+    await ownBookings(dad)
+      .getByRole('button', { name: /Ms Lind/ })
+      .tap();
+    const file = await download(dad, () => button(dad, 'Add to calendar').tap());
+    await button(dad, 'Close').tap();
+    return file;
+  };
   const before = await calendar();
   await choose(ana, slotMenu('Ms Lind', '16:00'), 'Edit…');
   await ana.getByLabel('From', { exact: true }).fill('19:00');
@@ -121,15 +131,14 @@ test('four teachers, a family, a caller, a cancellation, a moved time, and a pag
 
   await comesToSay(mum, 'Sign-up is closed.');
   await expect(button(mum, /^Book/)).toHaveCount(0);
-  await button(mum, /^Cancel: Dr Weiß/).tap();
-  await button(mum, 'Cancel booking').tap();
+  await cancel(mum, 'Dr Weiß');
   await expect(main(ana)).toContainText('4 bookings');
   await comesToSay(dad, 'The time has changed');
-  await expect(own(dad).getByText('19:00')).toBeInViewport();
-  await button(dad, 'Copy personal link: Tom').tap();
+  await expect(ownBookings(dad).getByText('19:00')).toBeInViewport();
+  await button(dad, 'Copy my link: Tom').tap();
   await look(dad, 'evening-moved');
   await expect(
-    own(await phone(browser, await dad.evaluate(() => navigator.clipboard.readText()))),
+    ownBookings(await phone(browser, await dad.evaluate(() => navigator.clipboard.readText()))),
   ).toContainText(/Tom.*Mx Tran/s);
   const after = await calendar();
   const valuesOf = (name: string) => [before, after].map(file => file.split(`${name}:`)[1]!.split('\r')[0]);
@@ -226,6 +235,6 @@ test('a tab that shows another space confirms a guest, and marks the space @rest
     .toBe(true);
   await ask(pia, 'Pia', 'Grill');
   await page.reload();
-  await comesToSay(pia, 'Confirmed.');
+  await comesToSay(pia, 'Confirmed');
   await expect(club).toHaveAttribute('aria-description', /./);
 });

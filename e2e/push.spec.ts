@@ -85,8 +85,9 @@ test('with no tab open, a guest’s request and a mention notify the organiser, 
 
     const pia = await browser.newPage();
     await pia.goto(link);
+    await press(pia, 'Book: Grill, Free');
     await pia.getByLabel('Your name').fill('Pia');
-    await press(pia, 'Book: Grill');
+    await press(pia, 'Request this place');
     const route = await notified(1, 'A booking request is waiting in Club');
     await bo.writer.connectedTo(0);
     // On a slow line, people write before the code that notifies has loaded.
@@ -101,10 +102,10 @@ test('with no tab open, a guest’s request and a mention notify the organiser, 
     loadRinging();
     await notified(2, 'You were mentioned in Club');
     expect(service.received.map(({ body }) => String(body)).join()).not.toContain('Club');
-    await expect(pia.getByRole('main')).not.toContainText('Confirmed.');
+    await expect(pia.getByRole('main')).not.toContainText('Confirmed');
     const unfinished = await bell();
     const back = await PuppetWriter.open(firefox, `${url}/${route}`);
-    await expect(pia.getByRole('main')).toContainText('Confirmed.');
+    await expect(pia.getByRole('main')).toContainText('Confirmed');
     await expect.poll(bell).not.toBe(unfinished);
 
     await stallUploads(back);

@@ -282,5 +282,5 @@ test('faf9f73f: waiting guests keep their order, and a personal link shows its b
   await expect(canoe).toContainText(/Tom \(guest\) asked first[^]*Quin \(guest\) asked/);
   const mia = await browser.newPage();
   await mia.goto(`${url}/guest.html${releasedFragment('faf9f73f', 'mia-sheet')}`);
-  await expect(mia.getByRole('main')).toContainText(/Confirmed\.[^]*“Hut” has been changed to “Cabin”/);
+  await expect(mia.getByRole('main')).toContainText(/Confirmed[^]*“Hut” has been changed to “Cabin”/);
 });

@@ -8,7 +8,7 @@ import { aesGcm } from '../src/space/web/aes-gcm.ts';
 import { requestOf } from '../src/space/web/mailbox-http.ts';
 import { nobleCurves } from '../src/sync/locks/noble-curves.ts';
 import {
-  ask,
+  askOnReleasedPage,
   button,
   comesToSay,
   invitationOf,
@@ -75,13 +75,13 @@ test('[GUEST22] past the window a page of 755f7a18 books and cancels, and a tab 
     }),
   );
   await pia.goto(link);
-  await ask(pia, 'Pia', '.*22 Jul.*17:00.*20:00');
+  await askOnReleasedPage(pia, 'Pia', '.*22 Jul.*17:00.*20:00');
   await comesToSay(pia, 'Confirmed.');
   await expect(main(pia)).not.toContainText('You can book up to');
   // An earlier day pushes her slot out of the window.
   await addDays(ana.page, '2038-03-18', '2038-03-19', 8);
   await comesToSay(pia, '18 Mar');
-  await ask(pia, 'Pia', '.*18 Mar.*08:00');
+  await askOnReleasedPage(pia, 'Pia', '.*18 Mar.*08:00');
   await expect(pia.getByText('The place is yours')).toHaveCount(2, { timeout: 30_000 });
   await button(pia, /^Cancel: .*18 Mar/).tap();
   await button(pia, 'Cancel booking').tap();
@@ -112,7 +112,7 @@ test('[GUEST22] past the window a page of 755f7a18 books and cancels, and a tab 
   await expect.poll(() => statesOf(quin), { timeout: 60_000 }).toEqual(['confirmed', 'confirmed']);
   await pia.unrouteAll();
   await comesToSay(pia, 'You can book up to');
-  await expect(main(pia)).toContainText('Confirmed.');
+  await expect(main(pia)).toContainText('Confirmed');
   await look(pia, 'season-guest');
 
   await button(back, /18 Mar.*11:00.*14:00.*: more|Mar 18.*11:00.*2:00.*: more/).click();

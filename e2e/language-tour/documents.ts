@@ -73,7 +73,7 @@ export const planning: Journey = async tour => {
   await guest.page.getByLabel(tour.own('Zoo')).check();
   await guest.press('Send');
   await tour.look('poll', page.getByRole('button', { name: tour.own('Pia') }).first());
-  await guest.look('guest-poll', guest.text('Received.'));
+  await guest.look('guest-poll', guest.text('Received'));
   await tour.menu('document-menu', async () => {
     await tour.rail();
     await page
@@ -100,9 +100,13 @@ export const booking: Journey = async tour => {
     .click();
   await tour.look('sheet', page.getByText(tour.label('Confirmed')));
   const guest = await tour.another(await guestLink(tour));
+  await guest.page.getByRole('button', { name: /16:40.*17:00/ }).click();
   await guest.find('textbox', 'Your name').fill(tour.own('Pia'));
-  await guest.page.getByRole('button', { name: /16:20/ }).click();
-  await guest.look('guest-sheet', guest.find('button', 'Add to calendar'));
+  await guest.look('guest-request');
+  await guest.press('Request this place');
+  await guest.look('guest-sheet', guest.page.locator('.booking .safe'));
+  await guest.page.locator('.booking').click();
+  await guest.look('guest-booking', guest.find('button', 'Add to calendar'));
   await tour.menu('slot-menu', () => page.locator('.bookable ws-menu').last().getByRole('button').click());
   await tour.menu('sheet-options', () => tour.press('Sheet options'));
   await tour.press('Week');

@@ -36,7 +36,7 @@ async function ofExport(library, name, kB) {
 
 export default [
   ofApp('first editable page', firstPage, 358),
-  ofApp('offline copy', offlineCopy, 1750),
+  ofApp('offline copy', offlineCopy, 1770),
   ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 260),
   ...catalogues.map(file => ofApp(file, [file], 45)),
   ofApp('Lab', lab, 1470),

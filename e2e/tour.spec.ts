@@ -33,7 +33,7 @@ test('each step of the README’s tour gives what it says @slow', async ({ brows
   });
 
   await step('and on the server', async () => {
-    await ana.page.getByRole('textbox', { name: 'What should others call you?' }).fill('Ana');
+    await box(ana, 'What should others call you?').fill('Ana');
     await button(ana, 'Save').click();
     await button(ana, 'Share').click();
     await expect(ana.page.getByText('Copying turns this on')).toBeVisible();

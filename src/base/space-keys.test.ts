@@ -138,9 +138,9 @@ test('no link of a space ends in a character that chat apps cut off', () => {
       const seed = drawLinkSeed(() => draws.next().value as Uint8Array);
       const locks = [
         undefined,
-        { spaceId },
+        { spaceId, seed: undefined },
         { spaceId, seed },
-        { spaceId, generation },
+        { spaceId, seed: undefined, generation },
         { spaceId, seed, generation },
       ];
       for (const locked of locks) expect(encodeLinkFragment(key, locked)).toMatch(/[^-_]$/);

@@ -110,16 +110,17 @@ export class WsMenu extends LitElement {
   }
 
   #item(item: MenuItem): TemplateResult {
+    const id = `detail-${item.label.replace(/\s/g, '-')}`;
     return html`<button
       type="button"
       role="menuitem"
       tabindex="-1"
       class=${item.removes === true ? 'removes' : ''}
-      aria-description=${item.detail ?? nothing}
+      aria-describedby=${item.detail === undefined ? nothing : id}
       ?disabled=${item.disabled === true}
       @click=${() => this.#choose(item)}
     >
-      ${item.icon}${item.label}${item.detail && html`<small aria-hidden="true" data-text=${item.detail}></small>`}
+      ${item.icon}${item.label}${item.detail && html`<small id=${id} aria-hidden="true" data-text=${item.detail}></small>`}
     </button>`;
   }
 

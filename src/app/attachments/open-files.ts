@@ -2,7 +2,7 @@
 import type { Files } from '../../space/files/files.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { useFiles } from '../../space/services/files.ts';
-import { guardClosing } from '../runtime/close-guards.ts';
+import { guardClosing } from '../../ui/close-guards.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { additionsOf } from './additions.ts';
 

@@ -2,11 +2,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { DeviceId } from '../../base/ids.ts';
-import { readGuestLinks, type GuestLink } from '../../guests/members/links.ts';
+import { isNumberedName } from '../../base/stored-names.ts';
+import { guestLimits } from '../../guests/limits.ts';
+import { invitationOf, readGuestLinks, type GuestLink } from '../../guests/members/links.ts';
 import { isWithdrawn, readGuests, type Guest } from '../../guests/members/records.ts';
 import type { GuestService, LinkRefusal } from '../../guests/members/service.ts';
 import { ask } from '../../ui/ask.ts';
 import { whenOf } from '../../ui/format.ts';
+import { pageLanguage } from '../../ui/language.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { hasRequests, wordsFor } from '../documents/guest-words.ts';
 import '../news/ws-notify-switch.ts';
@@ -46,6 +49,8 @@ export class GuestLinkPanel {
   readonly #document: ListedDocument;
   #offersCode = false;
   #showsNames = false;
+  /** Undefined until it is edited. */
+  #editedLine: string | undefined;
   #selected: readonly DeviceId[] = [];
   #problem = '';
   #publishing: Promise<void> | undefined;
@@ -96,6 +101,13 @@ export class GuestLinkPanel {
     return `${forOthers(appRoot)}guest.html#${this.#service.fragmentOf(link)}`;
   }
 
+  /** Who invites (GUEST24). Empty for a page, and for a member who has not given a name. */
+  get #line(): string {
+    const { name } = this.#session.profile();
+    const isUnsigned = this.#document.kind === 'page' || isNumberedName(name);
+    return this.#editedLine ?? (isUnsigned ? '' : words.invitation.line(name));
+  }
+
   /** Empty while there is no link. */
   get href(): string {
     const [link] = this.#links;
@@ -130,7 +142,12 @@ export class GuestLinkPanel {
     const document = this.#document;
     const page = document.kind === 'page' ? await copyPage(this.#session, document) : undefined;
     if (link && page) return this.#service.updatePage(link, page);
-    return this.#service.create(document.documentId, { showsNames: this.#showsNames, page });
+    return this.#service.create(document.documentId, {
+      showsNames: this.#showsNames,
+      invitation: invitationOf(this.#line, this.#session.profile().name),
+      language: pageLanguage().language,
+      page,
+    });
   }
   async #end(link: GuestLink): Promise<void> {
     if (!(await ask(words.endQuestion))) return;
@@ -162,7 +179,18 @@ export class GuestLinkPanel {
 
   #offer(): TemplateResult {
     if (!this.isPossible) return html`<p><b>${statusWords('not-offered', this.#document)}</b></p>`;
-    return html`${this.#session.mailbox?.status.isOn === true ? nothing : html`<p>${words.mailbox}</p>`}`;
+    const invitation = html`<div class="fields">
+      <label
+        >${words.invitation.field}<input
+          dir="auto"
+          autocomplete="off"
+          maxlength=${guestLimits.invitationLength}
+          .value=${live(this.#line)}
+          @input=${({ target }: Event) => (this.#editedLine = (target as HTMLInputElement).value)}
+      /></label>
+    </div>`;
+    return html`${this.#document.kind === 'page' ? nothing : invitation}
+    ${this.#session.mailbox?.status.isOn === true ? nothing : html`<p>${words.mailbox}</p>`}`;
   }
 
   #status(link: GuestLink): TemplateResult {

@@ -1,7 +1,7 @@
 /** The chunk of guest links. */
 import { serveGuests } from '../../guests/members/serve.ts';
 import { ask } from '../../ui/ask.ts';
-import { guardClosing } from '../runtime/close-guards.ts';
+import { guardClosing } from '../../ui/close-guards.ts';
 import { words } from './words.ts';
 import './ws-guest-bar.ts';
 

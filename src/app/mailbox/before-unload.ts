@@ -3,7 +3,7 @@ import { isLockUnsent } from '../../space/mailbox/promises.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { MailboxService } from '../../space/services/mailbox.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
-import { guardClosing } from '../runtime/close-guards.ts';
+import { guardClosing } from '../../ui/close-guards.ts';
 
 export function askWhileSending(mailbox: MailboxService, runtime: SpaceRuntime): void {
   const signal = runtime.stopped;

@@ -1,5 +1,5 @@
 /** Asks before the tab closes while changes are unsaved. */
-import { guardClosing } from './close-guards.ts';
+import { guardClosing } from '../../ui/close-guards.ts';
 import { carriedKeys, isDisconnected } from './disconnected.ts';
 import type { LocalSession } from './local-session.ts';
 

@@ -3,7 +3,7 @@ import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { base, tones } from '../../ui/base.styles.ts';
 import { icons } from '../../ui/icons.ts';
-import { closeRisks, type CloseRisk } from '../runtime/close-guards.ts';
+import { closeRisks, type CloseRisk } from '../../ui/close-guards.ts';
 import { words } from './keep-open-words.ts';
 
 /** A risk is shown once two checks in a row have found it. Most edits are saved and sent sooner. */

@@ -113,11 +113,13 @@ export const words = {
     menu: t('bookings.question.menu', 'Ask a question…'),
     field: t('bookings.question.field', 'Question'),
     example: t('bookings.question.example', 'What will you bring?'),
+    share: t('bookings.question.share', 'Show new replies to guests too'),
+    told: t('bookings.question.told', 'Everyone with the guest link can see this reply.'),
     setting: {
       title: t('bookings.question.setting.title', 'Ask a question with each booking'),
       text: t(
         'bookings.question.setting.text',
-        'Replying is optional, and only members see the replies. Leave it empty to ask nothing.',
+        'Replying is optional, and members see the replies. Leave it empty to ask nothing.',
       ),
       no: t('bookings.question.setting.no', 'Cancel'),
       yes: t('bookings.question.setting.yes', 'Save'),
@@ -130,6 +132,14 @@ export const words = {
     },
     reply: (who: string, reply: string): string =>
       t('bookings.question.reply', '{who}: “{reply}”', { who: nameOf(who), reply }),
+  },
+  warning: {
+    title: t('bookings.warning.title', 'Another place?'),
+    secondPlace: (title: string): string =>
+      t('bookings.warning.secondPlace', 'You have already asked for a place in “{title}”.', { title }),
+    overlap: (title: string): string =>
+      t('bookings.warning.overlap', 'You have already asked for a place at that time: {title}.', { title }),
+    yes: t('bookings.warning.yes', 'Book anyway'),
   },
   closing: {
     close: t('bookings.closing.close', 'Close sign-up'),
@@ -145,6 +155,7 @@ export const words = {
   },
   noPlace: (count: number): string => t('bookings.noPlace', 'Asked and got no place ({count})', { count }),
   lists: {
+    replies: t('bookings.lists.replies', 'Replies'),
     print: {
       name: t('bookings.lists.print.name', 'Print a page for each name'),
       day: t('bookings.lists.print.day', 'Print a page for each day'),

@@ -1,6 +1,6 @@
 /**
  * What closing the tab would lose or hold up. A browser asks before it closes. iOS never fires `beforeunload`, so
- * `ws-keep-open.ts` shows the same there. Every guard is registered here, and nothing else listens to that event.
+ * `app/status/ws-keep-open.ts` shows the same there. Every guard is registered here, and nothing else listens to that event.
  */
 export type CloseRisk = 'unsaved' | 'unsent' | 'files' | 'guests';
 

@@ -11,6 +11,7 @@ import { readGuests } from '../../guests/members/records.ts';
 import { datedTitle, type Dated } from '../../base/time-span.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { addAnswer, readPoll, setSeveral } from '../../workspace/model/poll.ts';
+import { isPast } from '../../workspace/model/sheet.ts';
 import { must } from '../checker.ts';
 import { diskOf } from './erasures.ts';
 import { itemsOf, openAsGuest } from './guest.ts';
@@ -254,13 +255,24 @@ export class Guests {
     );
     this.#count('guestChecks');
     if (documentId !== shiftsId) return;
-    const { wishes } = readBookings(runtime.replica.document(shiftsId), shiftsId);
-    const decided = wishes
-      .filter(wish => isGuestId(wish.deviceId) && wish.who.startsWith(name) && !wish.isWithdrawn)
-      .map(wish => decisions.wish(wish.name)?.type);
+    const { wishes, bookables } = readBookings(runtime.replica.document(shiftsId), shiftsId);
+    const own = wishes.filter(
+      wish => isGuestId(wish.deviceId) && wish.who.startsWith(name) && !wish.isWithdrawn,
+    );
+    const decided = own.map(wish => decisions.wish(wish.name)?.type);
+    // No page shows or cancels a booking that is over. If an answer lacks one, it stays booked (GUEST17).
+    const kept = readGuests(runtime.replica.document(shiftsId)).flatMap(guest => guest.kept ?? []);
+    const over = bookables.filter(slot => isPast(slot, this.#world.system.clock.wallMs()));
+    const keptOver = own.filter(
+      wish =>
+        kept.includes(wish.name) &&
+        decisions.wish(wish.name)?.type === 'confirmed' &&
+        over.some(({ resource }) => resource === wish.resource),
+    );
     const shown = (wanted: string): number => requests.filter(request => request.state === wanted).length;
     for (const outcome of ['confirmed', 'taken']) {
-      const untold = decided.filter(type => type === outcome).length - shown(outcome);
+      const hidden = outcome === 'confirmed' ? keptOver.length : 0;
+      const untold = decided.filter(type => type === outcome).length - hidden - shown(outcome);
       must(
         untold >= 0 && untold <= shown('conflict'),
         'guests are told what the group decided',

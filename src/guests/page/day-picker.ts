@@ -1,6 +1,7 @@
 /** The controls that choose a week and a day of a long sheet. periods.ts divides it. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
+import { firstWeekday } from '../../ui/wall-dates.ts';
 import { dateOf, dayName, daysName, isThisYear } from './dates.ts';
 import { icons } from './icons.ts';
 import type { Offer } from './offers.ts';
@@ -37,7 +38,7 @@ export class DayPicker {
 
   /** `offers` all have a time. */
   pick(offers: readonly Offer[]): PickedDays {
-    const periods = periodsOf(offers, ({ slot }) => dateOf(slot));
+    const periods = periodsOf(offers, ({ slot }) => dateOf(slot), firstWeekday());
     if (!hasDate(periods.flat(), this.#date)) this.#date = openingDay(periods.flat(), isFree)?.date;
     const at = periods.findIndex(one => hasDate(one, this.#date));
     const period = periods[at] ?? [];

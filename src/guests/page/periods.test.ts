@@ -25,6 +25,8 @@ test('[GUEST25] a long weekend stays together, and a season is cut between weeks
   const lengths = (days: readonly number[]) => periodsOf(times(days), dateOf).map(({ length }) => length);
   expect(lengths([5, 6, 7])).toEqual([3]);
   expect(lengths(Array.from({ length: 14 }, (_, at) => 3 + at))).toEqual([4, 7, 3]);
+  const fromSunday = periodsOf(times(Array.from({ length: 14 }, (_, at) => 3 + at)), dateOf, 7);
+  expect(fromSunday.map(({ length }) => length)).toEqual([3, 7, 4]);
 });
 
 test('[GUEST25] a sheet opens at the first day with a free place', () => {

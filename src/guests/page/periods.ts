@@ -24,17 +24,22 @@ export function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => str
 
 export const slotsIn = <Slot>(period: Period<Slot>): Slot[] => period.flatMap(({ slots }) => slots);
 
-/** Counts weeks from Monday, 29 December 1969. */
-const weekOf = (date: string): number => Math.floor((Date.parse(date) / dayMs + 3) / daysPerWeek);
+/** Counts weeks that begin with `firstWeekday`, of which Monday is 1. 1 January 1970 was a Thursday. */
+const weekOf = (date: string, firstWeekday: number): number =>
+  Math.floor((Date.parse(date) / dayMs + 4 - firstWeekday) / daysPerWeek);
 
 /** Up to seven days are one period, even across a weekend. Quiet weeks are joined while they fit one screen. */
-export function periodsOf<Slot>(slots: readonly Slot[], dateOf: (slot: Slot) => string): Period<Slot>[] {
+export function periodsOf<Slot>(
+  slots: readonly Slot[],
+  dateOf: (slot: Slot) => string,
+  firstWeekday = 1,
+): Period<Slot>[] {
   const days = groupBy(slots, dateOf)
     .map(([date, some]) => ({ date, slots: some }))
     .sort((a, b) => (a.date < b.date ? -1 : 1));
   if (days.length <= daysPerWeek) return days.length === 0 ? [] : [days];
   const periods: Day<Slot>[][] = [];
-  for (const [, week] of groupBy(days, ({ date }) => String(weekOf(date)))) {
+  for (const [, week] of groupBy(days, ({ date }) => String(weekOf(date, firstWeekday)))) {
     const last = periods.at(-1);
     if (last && slotsIn([...last, ...week]).length <= slotsAtOnce) last.push(...week);
     else periods.push(week);

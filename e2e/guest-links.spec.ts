@@ -420,6 +420,7 @@ test('a father answers for two, a member is led to the app, and the chosen date 
   await expect(dad.getByRole('link')).toHaveAttribute('href', 'https://club.test/map');
   await dad.getByLabel('Yes').first().check();
   await expect(main(dad)).toContainText('This link doesn’t show it to others');
+  await page.locator('.result').first().click();
   for (const [name, meaning] of [['Mia'], ['Tim', /^Another person/], ['Tom', /^A correction/]] as const) {
     await dad.getByLabel('Your name').fill(name);
     await button(dad, 'Send').tap();
@@ -427,13 +428,15 @@ test('a father answers for two, a member is led to the app, and the chosen date 
     if (meaning) await button(dad, meaning).tap();
     await expect(main(page)).toContainText(`${name} (guest)`);
   }
-  await expect(page.locator('th.person')).toHaveText(['Mia (guest)', 'Tom (guest)']);
+  await expect(page.getByRole('definition')).toHaveText(
+    /^(Mia \(guest\), Tom \(guest\)|Tom \(guest\), Mia \(guest\))$/,
+  );
   await dad.getByLabel('Yes').last().check();
   await expect(main(dad)).toContainText('Not sent yet 2 of 2 dates answered');
   await button(dad, 'Mia').tap();
   await expect(dad.getByLabel('Yes').last()).not.toBeChecked();
   await button(dad, 'Withdraw my answer').tap();
-  await expect(page.locator('th.person')).toHaveCount(1);
+  await expect(page.getByRole('definition')).toHaveText('Tom (guest)');
   await button(page, /^What’s new/).click();
   await expect(page.getByRole('dialog')).toContainText('Mia (withdrawn)');
   await page.keyboard.press('Escape');
@@ -452,7 +455,6 @@ test('a father answers for two, a member is led to the app, and the chosen date 
     );
   }
   await ana.writer.beside('People');
-  await page.locator('.result').first().click();
   await expect
     .poll(async () => (await page.locator('.dates dd').allInnerTexts()).join().split(',').length)
     .toBe(10);

@@ -306,7 +306,7 @@ test('[GUEST26] a date poll starts in the organiser’s language, and a guest ch
   await ana.evaluate(() => localStorage.setItem('peerloom:language', 'de'));
   await ana.reload();
   await choose(ana, /^Spring meeting: /, 'Gastlink…');
-  await button(ana, 'Gastlink erstellen').click();
+  await button(ana, 'Gastlink kopieren').click();
   const guest = await phone(
     browser,
     await ana.getByRole('textbox', { name: 'Gastlink' }).inputValue(),

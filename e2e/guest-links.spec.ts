@@ -320,7 +320,7 @@ test('a moved date asks members and guests again, a cut link stays a partition, 
   await button(page, 'Save').click();
   await button(page, 'Move it').click();
   await expect(main(bo.page)).toContainText('Moved from Sat 3 Apr 2038');
-  await expect(bo.page.locator('ws-poll .sum')).toHaveCount(0);
+  await expect(bo.page.locator('ws-poll .sum', { hasText: 'yes' })).toHaveCount(0);
   await button(bo.page, /^What’s new/).click();
   await expect(bo.page.getByRole('dialog')).toContainText('Ana asks about a new date');
   await expect(bo.page.getByRole('dialog')).toContainText('moved “Sat 3 Apr');
@@ -331,7 +331,7 @@ test('a moved date asks members and guests again, a cut link stays a partition, 
   await comesToSay(pia, 'Not answered yet');
   await look(page, 'moved');
   await page.keyboard.press('ControlOrMeta+z');
-  await expect(bo.page.locator('ws-poll .sum')).toHaveText([/2 yes/]);
+  await expect(bo.page.locator('ws-poll .sum', { hasText: 'yes' })).toHaveText([/2 yes/]);
   await expect(button(bo.page, /^Yes: /)).toHaveCount(2);
 
   await ana.writer.switchLinks(['Bo'], false);
@@ -342,9 +342,9 @@ test('a moved date asks members and guests again, a cut link stays a partition, 
     .poll(() => bo.page.evaluate(async () => (await globalThis.peerloom?.session.mailbox?.sync())?.isCurrent))
     .toBe(true);
   await page.evaluate(() => globalThis.peerloom?.session.mailbox?.sync());
-  await expect(page.locator('ws-poll .sum')).toHaveCount(1);
+  await expect(page.locator('ws-poll .sum', { hasText: 'yes' })).toHaveCount(1);
   await ana.writer.switchLinks(['Bo'], true);
-  await expect(page.locator('ws-poll .sum')).toHaveCount(2);
+  await expect(page.locator('ws-poll .sum', { hasText: 'yes' })).toHaveCount(2);
 
   await askToRemove(ana.writer, 'Bo');
   await expect(page.getByRole('dialog')).toContainText('This ends the guest link of “Party”');

@@ -61,6 +61,7 @@ test('four teachers, a family, a caller, a cancellation, a moved time, and a pag
   const link = await ana.evaluate(() => navigator.clipboard.readText());
   await look(ana, 'evening-link');
   await ana.keyboard.press('Escape');
+  await button(ana, 'Skip').tap();
   await ana.getByRole('textbox', { name: 'Description' }).fill('Main building, first floor');
   await choose(ana, 'Sheet options', 'Ask a question…');
   await ana.getByLabel('Question', { exact: true }).fill('What is it about?');
@@ -209,7 +210,7 @@ test('a poll keeps unsent ticks, counts “none of these”, and takes an answer
   await look(pia, 'poll-unsent');
   await pia.getByLabel('None of these').check();
   await button(pia, 'Send').tap();
-  await expect(main(page)).toContainText(/None of these: Pia \(guest\).*2 people answered/s);
+  await expect(main(page)).toContainText(/2 people answered.*None of these: Pia \(guest\)/s);
   await page.getByRole('link', { name: 'Settings' }).click();
   await expect(page.locator('ws-safety')).toContainText('You would lose this space.');
 });

@@ -19,7 +19,10 @@ export async function layoutFaults(page: Page): Promise<string[]> {
       const { cssText } = style;
       dialog.scrollTop = 0;
       const faults = outOfSight(dialog, innerHeight);
-      // As `showModal` does on iOS.
+      // The lecturer's wall fills a projector, and has nothing to type in.
+      if (dialog.offsetHeight >= innerHeight && dialog.querySelector('input, textarea') === null)
+        return faults;
+      // As `followKeyboard` does on iOS.
       style.setProperty('--visible', `${String(visiblePx)}px`);
       style.setProperty('--covered', `${String(innerHeight - visiblePx)}px`);
       faults.push(...outOfSight(dialog, visiblePx).map(label => `${label}, above a keyboard`));

@@ -6,6 +6,7 @@
  * with the link that was just followed. A leftover entry is reused by the next overlay, and skipped
  * when Back reaches it.
  */
+import { followKeyboard } from './follow-keyboard.ts';
 import { phone } from './media-controller.ts';
 
 interface Overlay {
@@ -53,25 +54,10 @@ export function closeOnBack(overlay: Overlay): void {
   pushEntry();
 }
 
-/** On iOS the keyboard covers the page instead of shrinking it. dialog.styles.ts keeps the dialog above it. */
-function followKeyboard(dialog: HTMLDialogElement, viewport: VisualViewport): void {
-  const closed = new AbortController();
-  const measure = (): void => {
-    // Someone who has zoomed in moves around the page as it is.
-    const isZoomed = viewport.scale > 1.01;
-    const coveredPx = isZoomed ? 0 : Math.max(0, innerHeight - viewport.height - viewport.offsetTop);
-    dialog.style.setProperty('--covered', `${String(coveredPx)}px`);
-    dialog.style.setProperty('--visible', isZoomed ? '' : `${String(viewport.height)}px`);
-  };
-  for (const type of ['resize', 'scroll']) viewport.addEventListener(type, measure, closed);
-  dialog.addEventListener('close', () => dialog.open || closed.abort(), closed);
-  measure();
-}
-
 /** Opens a modal dialog, unless it is open. Back does to it what Escape does. */
 export function showModal(dialog: HTMLDialogElement | null | undefined): void {
   if (dialog?.open !== false) return;
-  if (visualViewport !== null) followKeyboard(dialog, visualViewport);
+  followKeyboard(dialog);
   dialog.showModal();
   closeOnBack({
     isOpen: () => dialog.isConnected && dialog.open,

@@ -95,8 +95,9 @@ export class WsShare extends LitElement {
     const { session } = this;
     const shown = this.#shown;
     if (this.#askedFor !== undefined || session === undefined || shown === undefined) return this.#askedFor;
-    // The server's answer may still be on its way. Until then, the whole space must not be what a poll offers.
-    return session.mailbox?.status.isOffered !== false && canHaveGuests(session, shown) ? shown : undefined;
+    // Until the server has answered, a poll or sheet must not offer the whole space in its place.
+    const isOffered = session.mailbox?.status.isOffered ?? shown.kind !== 'page';
+    return isOffered && canHaveGuests(session, shown) ? shown : undefined;
   }
   /** Whoever shares a poll or a sheet usually wants answers, not members. */
   get #audience(): Audience {
@@ -244,10 +245,12 @@ export class WsShare extends LitElement {
   #choice(audience: Audience, tiles: readonly unknown[], title: string, about: string, isRadio = true) {
     return html`<label>
       <span class="tiles ${audience}" aria-hidden="true">${tiles.map(tile => html`<i>${tile}</i>`)}</span>
-      <span class="says"><b dir="auto">${title}</b> <span>${about}</span></span>
+      <span class="says"><b dir="auto">${title}</b> <span id=${audience}>${about}</span></span>
       <input
         type="radio"
         name="audience"
+        aria-label=${title}
+        aria-describedby=${audience}
         ?hidden=${!isRadio}
         .checked=${live(audience === this.#audience)}
         @change=${() => this.#choose(audience)}

@@ -1,5 +1,6 @@
 /** The modal questions of the guests' page. On a phone they rise from the bottom. */
 import { html, nothing, render, type TemplateResult } from 'lit';
+import { followKeyboard } from '../../ui/follow-keyboard.ts';
 import type { Item } from '../view.ts';
 import { badgeOf, timeOf, titleOf } from './dates.ts';
 import { icons } from './icons.ts';
@@ -33,6 +34,7 @@ export function showDialog(
     </form>`,
     dialog,
   );
+  followKeyboard(dialog);
   dialog.showModal();
   return new Promise(resolve => {
     dialog.addEventListener('close', () => {

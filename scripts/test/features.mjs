@@ -53,7 +53,7 @@ export const FEATURES = [
   ['mailboxes', 'space/mailbox', 'src/space/services/mailbox.test.ts'],
   ['the app’s mailbox', 'app/mailbox', 'e2e/first-text.spec.ts'],
   ['what guests and organisers read', 'app/guests', 'src/app/guests/sentences.test.ts'],
-  ['guests’ waiting lists and shared replies', 'guests', 'src/sim/year/found.test.ts [GUEST23]'],
+  ['guests’ waiting lists and shared replies', 'guests', 'src/sim/year/found.test.ts [GUEST20] [GUEST23]'],
   ['a long sheet by week and day', 'guests', 'src/guests/page/periods.test.ts [GUEST25]'],
   ['limits', 'guests', 'src/guests/limits.test.ts [GUEST13] slots that guests are offered'],
   ['guest links', 'guests', 'src/guests/guests.test.ts [GUEST7] of two guests'],

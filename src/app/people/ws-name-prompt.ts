@@ -17,7 +17,7 @@ import { isDrawnName } from './first-profile.ts';
 import { words } from './words.ts';
 
 /** A device has one name for all its spaces. */
-const skippedKey = 'peerloom/name-skipped';
+const skippedKey = 'peerloom-name-skipped';
 
 const styles = css`
   form {

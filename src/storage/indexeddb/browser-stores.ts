@@ -61,6 +61,7 @@ export const browserStores: readonly BrowserStore[] = [
     'peerloom-people',
     'peerloom-push-refusal',
     'peerloom-safari-warned',
+    'peerloom-name-skipped',
     'peerloom person 1',
     'peerloom recovery ',
   ].map(prefix => ({ kind: 'localStorage', prefix, scope: 'device' }) as const),

@@ -36,8 +36,8 @@ async function ofExport(library, name, kB) {
 
 export default [
   ofApp('first editable page', firstPage, 358),
-  ofApp('offline copy', offlineCopy, 1770),
-  ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 260),
+  ofApp('offline copy', offlineCopy, 1780),
+  ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 265),
   ...catalogues.map(file => ofApp(file, [file], 45)),
   ofApp('Lab', lab, 1470),
   ofApp('guest page', guestPageOf('dist'), 80),

@@ -59,6 +59,10 @@ test('nine presses copy a guest link for a poll of three dates, and answering mo
   await button(page, /^Documents/).tap();
   await expect(documents(page)).toHaveText([/^\s*Dinner/]);
   await expect(page.getByText('Deleted')).toBeHidden();
+  await button(page, 'Dinner: more').tap();
+  await page.getByRole('menuitem', { name: 'Delete' }).tap();
+  await button(page, 'Delete and end link').tap();
+  await expect(page.getByRole('textbox', { name: 'Page', includeHidden: true })).toBeAttached();
 });
 
 test('opening Share creates nothing, and it shows at most 50 words @rest', async ({

@@ -365,6 +365,13 @@ export class DocumentsController {
     if (session !== undefined) location.hash = documentHref(session.spaceId, documentId);
   }
 
+  /** A space always shows a document. After the last, that is the empty first page which starting with it removed. */
+  get canRemove(): boolean {
+    const session = this.#session;
+    if (session === undefined || this.view === undefined) return false;
+    const { removed = [] } = this.#catalogue?.read() ?? {};
+    return this.view.documents.length > 1 || removed.some(entry => isBlankFirstPage(session, entry));
+  }
   /** Asks first if that would end a guest link, which restoring does not bring back. */
   askToRemove({ documentId, shown }: ListedDocument): void {
     if (this.#session?.guestLinks?.().some(link => link.documentId === documentId) !== true)
@@ -381,8 +388,11 @@ export class DocumentsController {
     const next = documents[at + 1] ?? documents[at - 1];
     const session = this.#session;
     const remover = { name: session?.profile().name ?? '', wallMs: Date.now() };
-    session?.catalogue.transact(document => removeDocument(document, documentId, remover));
-    if (current?.documentId === documentId && next !== undefined) this.open(next.documentId);
+    if (session === undefined) return;
+    const nextId = next?.documentId ?? session.firstPage;
+    if (next === undefined && documentId !== nextId) this.restore(nextId);
+    session.catalogue.transact(document => removeDocument(document, documentId, remover));
+    if (current?.documentId === documentId && documentId !== nextId) this.open(nextId);
   }
   restore(documentId: DocumentId): void {
     this.#session?.catalogue.transact(document => restoreDocument(document, documentId));

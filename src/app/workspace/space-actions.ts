@@ -47,7 +47,7 @@ export function actionsOf(parts: SpaceParts, on: ListedDocument | undefined): Co
     rename: document && inRail(() => void rail().rename(document.documentId)),
     'move-up': move(-1),
     'move-down': move(1),
-    delete: document && (view?.documents.length ?? 0) > 1 ? () => documents.askToRemove(document) : undefined,
+    delete: document && documents.canRemove ? () => documents.askToRemove(document) : undefined,
   };
   return {
     ...(status.view?.isReader === true ? {} : writing),

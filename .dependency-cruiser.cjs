@@ -314,6 +314,7 @@ module.exports = {
       'net/node-webrtc',
       [src('base', 'net'), npm('(node-datachannel|(@types/)?simple-peer|(@types/)?ws)')],
       'The mesh of net/webrtc on libraries for Node. No page imports it, so nothing of it is in the app.',
+      { node: true },
     ),
     mayImport(
       'storage/indexeddb',
@@ -593,6 +594,7 @@ module.exports = {
         '^src/(mailbox/(admission|announcements|keys|list-delta|messages)|space/process/durable-files)\\.ts$',
         // For `--push` and `--lan`.
         '^src/push/(bell|client|encryption)\\.ts$',
+        '^src/net/node-webrtc/node-fetch\\.ts$',
         npm('selfsigned'),
         npm('qr'),
         // Asked for by `--keep` alone.

@@ -5,6 +5,7 @@
 import { questionDeadlineMs } from '../src/net/webrtc/server-round-trips.ts';
 import type { AlwaysOnOptions } from './always-on.ts';
 import { StoreBusy } from '../src/space/process/level-store.ts';
+import { nodeFetch } from '../src/net/node-webrtc/node-fetch.ts';
 import { faultOf, type ServerFault } from '../src/net/webrtc/server-check.ts';
 import { Service, type News } from './service.ts';
 import { plainLine } from '../src/base/plain-line.ts';
@@ -109,9 +110,11 @@ function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, wa
         `The server at ${signalingUrls.join(' or ')} doesn’t answer, so new people can’t find this copy. Trying again.`,
       );
       for (const url of signalingUrls)
-        void faultOf(url, undefined, AbortSignal.timeout(questionDeadlineMs([url]))).then(fault => {
-          if (faults[fault] !== undefined) warn(`The server at ${url} ${faults[fault]}`);
-        });
+        void faultOf(url, undefined, AbortSignal.timeout(questionDeadlineMs([url])), nodeFetch).then(
+          fault => {
+            if (faults[fault] !== undefined) warn(`The server at ${url} ${faults[fault]}`);
+          },
+        );
       break;
     case 'reached':
       say('The server answers again.');

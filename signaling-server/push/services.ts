@@ -1,4 +1,5 @@
 /** The browser makers' push services: which they are, how they are called, and what their answers mean (RFC 8030). */
+import { nodeFetch } from '../../src/net/node-webrtc/node-fetch.ts';
 import type { Bell } from '../../src/push/bell.ts';
 import type { ServiceOutcome } from '../../src/push/client.ts';
 
@@ -52,7 +53,7 @@ export async function callService(
   };
   try {
     const signal = AbortSignal.timeout(answerWithinMs);
-    const answer = await fetch(endpoint, {
+    const answer = await nodeFetch(new URL(endpoint), {
       method: 'POST',
       headers,
       body: new Uint8Array(message),

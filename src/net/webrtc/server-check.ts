@@ -35,11 +35,12 @@ export async function faultOf(
   url: string,
   origin: string | undefined,
   signal: AbortSignal,
+  send: (url: URL, init: RequestInit) => Promise<Response> = fetch,
 ): Promise<ServerFault> {
   try {
     const asked = new URL(url.replace(/^ws/, 'http'));
     if (origin !== undefined) asked.searchParams.set('origin', origin);
-    const answer = await fetch(asked, { cache: 'no-store', redirect: 'manual', signal });
+    const answer = await send(asked, { cache: 'no-store', redirect: 'manual', signal });
     // Ours are one short line, and say their length.
     const isShort = Number(answer.headers.get('content-length') ?? Infinity) < 64;
     if (!isShort) await answer.body?.cancel();

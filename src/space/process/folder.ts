@@ -1,6 +1,7 @@
 /** Opens a runtime in Node, with a folder as its disk: for the library and for always-on copies. */
 import { join } from 'node:path';
 import type { LockedLink } from '../../base/space-keys.ts';
+import { nodeFetch } from '../../net/node-webrtc/node-fetch.ts';
 import { relayPlatform } from '../../net/node-webrtc/relay-platform.ts';
 import { Running } from '../files/running.ts';
 import { spaceIdOf } from '../locks/opening.ts';
@@ -105,7 +106,7 @@ export async function openFolder(
 
 const adaptersIn = (dataDir: string): LazyAdapters => ({
   locks: () => Promise.resolve(locks),
-  mailbox: spaceId => Promise.resolve(webMailbox(mailboxNotesIn(dataDir, spaceId))),
+  mailbox: spaceId => Promise.resolve(webMailbox(mailboxNotesIn(dataDir, spaceId), nodeFetch)),
   files: spaceId =>
     Promise.resolve({
       Running,

@@ -11,6 +11,8 @@ import {
 } from '../../mailbox/messages.ts';
 import type { MailboxFailure, Reply } from '../../mailbox/ports.ts';
 
+export type Fetch = (url: URL, init: RequestInit) => Promise<Response>;
+
 /** A request ends if nothing arrives for this long. A page of parts takes minutes on a slow line. */
 const stallMs = 60_000;
 /** A browser lets a request outlive its page only if it is shorter than 64 KiB. */
@@ -24,7 +26,12 @@ function failureOf({ status }: Response): MailboxFailure {
 }
 
 /** `server`: the address of its signaling socket. */
-export async function requestOf(server: string, request: Request, closing: AbortSignal): Promise<Reply> {
+export async function requestOf(
+  server: string,
+  request: Request,
+  closing: AbortSignal,
+  send: Fetch = fetch,
+): Promise<Reply> {
   const body = encodeRequest(request);
   const keepalive = request.type === 'put' && body.length < keepaliveBytesMax;
   const stop = new AbortController();
@@ -38,7 +45,7 @@ export async function requestOf(server: string, request: Request, closing: Abort
   try {
     const url = new URL('mailbox', server.replace(/^ws/, 'http'));
     const { signal } = stop;
-    const response = await fetch(url, { method: 'POST', body, keepalive, redirect: 'error', signal });
+    const response = await send(url, { method: 'POST', body, keepalive, redirect: 'error', signal });
     const answer = decodeAnswer(await bodyOf(response, progressed));
     const fileBytesMax = parseInt(response.headers.get(fileLimitHeader) ?? '', 10);
     const keptDays = parseFloat(response.headers.get(keptDaysHeader) ?? '');

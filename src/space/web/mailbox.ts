@@ -4,15 +4,15 @@ import { Ed25519Verifier, signEd25519 } from '../../net/webrtc/ed25519.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
 import { openBackup, sealBackup } from '../backup/sealed-backup.ts';
 import type { MailboxAdapter } from '../mailbox/ports.ts';
-import { requestOf } from './mailbox-http.ts';
+import { requestOf, type Fetch } from './mailbox-http.ts';
 import { aesGcm } from './aes-gcm.ts';
 
-export function webMailbox(notes: MailboxAdapter['notes']): MailboxAdapter {
+export function webMailbox(notes: MailboxAdapter['notes'], send?: Fetch): MailboxAdapter {
   const { subtle } = crypto;
   const verifier = new Ed25519Verifier();
   return {
     notes,
-    request: requestOf,
+    request: (server, request, closing) => requestOf(server, request, closing, send),
     verify: (publicKey, message, signature) => verifier.verify(publicKey, message, signature),
     seal: (key, backup) => sealBackup(nobleCrypto, key, backup),
     open: async (key, file) => {

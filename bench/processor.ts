@@ -1,8 +1,8 @@
-/** Processor time of a browser, and a slower machine to run it on. Both need Linux. */
+/** Processor time of a browser, and a slower machine to run it on. The times and `confineTo` need Linux. */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import process from 'node:process';
-import type { Browser } from 'playwright';
+import type { Browser, Page } from 'playwright';
 import { errorMessage } from '../src/base/errors.ts';
 
 /** Milliseconds on a processor so far, by `PROCESS TYPE/THREAD NAME/THREAD ID`. */
@@ -24,6 +24,13 @@ function threadTimesOf(processes: readonly { id: number; type: string }[]): Thre
   return times;
 }
 
+async function threadTimesIn(browser: Browser): Promise<ThreadTimes> {
+  const session = await browser.newBrowserCDPSession();
+  const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+  await session.detach();
+  return threadTimesOf(processInfo);
+}
+
 /**
  * Runs `work`, and returns the milliseconds that the browser's threads ran meanwhile, by
  * `PROCESS TYPE/THREAD NAME`. Empty on a system without `/proc`.
@@ -32,17 +39,49 @@ export async function processorTimeDuring(
   browser: Browser,
   work: () => Promise<void>,
 ): Promise<ReadonlyMap<string, number>> {
-  const session = await browser.newBrowserCDPSession();
-  const { processInfo } = await session.send('SystemInfo.getProcessInfo');
-  await session.detach();
-  const before = threadTimesOf(processInfo);
+  const before = await threadTimesIn(browser);
   await work();
   const spent = new Map<string, number>();
-  for (const [thread, ms] of threadTimesOf(processInfo)) {
+  for (const [thread, ms] of await threadTimesIn(browser)) {
     const kind = thread.slice(0, thread.lastIndexOf('/'));
     spent.set(kind, (spent.get(kind) ?? 0) + ms - (before.get(thread) ?? 0));
   }
   return spent;
+}
+
+/** Returns a function that says how many milliseconds the Workers that start from now on have run. */
+export async function watchNewWorkers(browser: Browser): Promise<() => Promise<number>> {
+  const before = await threadTimesIn(browser);
+  return async () =>
+    [...(await threadTimesIn(browser))]
+      .filter(([thread]) => thread.includes('/DedicatedWorker') && !before.has(thread))
+      .reduce((sum, [, ms]) => sum + ms, 0);
+}
+
+/** The fastest of a few rounds of arithmetic in the page, in ms. */
+const busyLoopMs = (page: Page): Promise<number> =>
+  page.evaluate(`Math.min(...[1, 2, 3].map(() => {
+    const beganMs = performance.now();
+    for (let step = 0; step < 3e6; step++) globalThis.busyLoop = Math.sqrt(step);
+    return performance.now() - beganMs;
+  }))`);
+
+/**
+ * Slows the main thread of `page` by `rate`, as DevTools do. Its Workers and the browser's own threads keep their
+ * speed. A navigation may move the page to another process, so the returned function ends the throttling and throws if
+ * it no longer applied.
+ */
+export async function throttle(page: Page, rate: number): Promise<() => Promise<void>> {
+  if (rate === 1) return () => Promise.resolve();
+  const session = await page.context().newCDPSession(page);
+  await session.send('Emulation.setCPUThrottlingRate', { rate });
+  return async () => {
+    const throttledMs = await busyLoopMs(page);
+    await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
+    const measured = throttledMs / (await busyLoopMs(page));
+    if (measured < Math.sqrt(rate))
+      throw new Error(`The page ran ${measured.toFixed(1)} times slower, and --throttle asks for ${rate}.`);
+  };
 }
 
 /** Confines this process, and all that it starts, to the processors of a `taskset` list such as `0`. */

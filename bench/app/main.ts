@@ -2,7 +2,7 @@
  * `npm run bench -- app`: opening a page, a first visit, a key to the screen and a board's frames, each
  * beside a bare CodeMirror page with y-indexeddb. See bench/README.md.
  */
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { errorMessage } from '../../src/base/errors.ts';
@@ -22,6 +22,7 @@ import {
 } from '../report.ts';
 import { freePort, startServer } from '../server.ts';
 import { readTrace } from '../text/traces.ts';
+import { Peerloom } from '../typing/peerloom.ts';
 import { serveBare } from './bare.ts';
 import { moveCards } from './board.ts';
 import { Others } from './others.ts';
@@ -38,6 +39,8 @@ const { values } = parseArgs({
     'per-batch': { type: 'string', default: '1' },
     cards: { type: 'string', default: '1000' },
     cpus: { type: 'string' },
+    throttle: { type: 'string', default: '1' },
+    beside: { type: 'string' },
     only: { type: 'string', default: 'visit,key,page,table,lines,board' },
   },
 });
@@ -46,6 +49,7 @@ const keys = wholeOption('keys', values.keys);
 const peers = wholeOption('peers', values.peers, 0);
 const perBatch = wholeOption('per-batch', values['per-batch']);
 const cards = wholeOption('cards', values.cards);
+const throttleRate = wholeOption('throttle', values.throttle);
 const wanted = values.only.split(',');
 const movingSeconds = 4;
 
@@ -78,19 +82,29 @@ async function compare(
   if (target !== undefined) targets.push(target);
 }
 
-async function comparePages(ours: Profile, bare: Profile): Promise<void> {
+/** `earlier`: a profile of the version of `--beside`. */
+async function comparePages(ours: Profile, bare: Profile, earlier: Profile | undefined): Promise<void> {
   const trace = readTrace(values.trace);
   if (trace.concurrent) throw new Error('--trace takes a sequential trace: one person types the page.');
   const history = trace.transactions.flatMap(({ patches }) =>
     patches.map(([from, deleted, insert]) => ({ from, to: from + deleted, insert })),
   );
-  const caret = (subject: string, text: string) =>
-    compare(subject, 'caret', 1.3, [() => ours.reopen(text), () => bare.reopen(text)]);
-  await Promise.all([ours, bare].map(side => side.write([{ from: 0, to: 0, insert: 'a' }], perBatch)));
+  const caret = async (subject: string, text: string) => {
+    const reopen = (side: Profile) => () => side.reopen(text, throttleRate);
+    await compare(subject, 'caret', 1.3, [reopen(ours), reopen(bare)]);
+    if (earlier !== undefined)
+      await compare(subject, 'caret, beside', 1, [reopen(ours), reopen(earlier)], 'other version');
+  };
+  const apps = earlier === undefined ? [ours] : [ours, earlier];
+  await Promise.all([...apps, bare].map(side => side.write([{ from: 0, to: 0, insert: 'a' }], perBatch)));
   await caret('a short page', 'a');
   // Yjs merges keys, so larger transactions leave the same document, many minutes sooner.
-  await Promise.all([ours.write(history, perBatch), bare.write(history, Math.max(100, perBatch))]);
+  await Promise.all([
+    ...apps.map(side => side.write(history, perBatch)),
+    bare.write(history, Math.max(100, perBatch)),
+  ]);
   await caret(trace.name, trace.end);
+  if (peers === 0) return;
   const others = new Others(ours);
   try {
     await others.join(peers);
@@ -171,6 +185,8 @@ confineTo(values.cpus);
 const port = await freePort();
 const url = `http://localhost:${port}/`;
 const server = await startServer(['--import', 'tsx', join('signaling-server', 'main.ts')], port);
+const beside =
+  values.beside === undefined ? undefined : await new Peerloom([], resolve(values.beside)).open();
 const browser = await launchBrowser();
 try {
   if (wanted.includes('visit'))
@@ -189,9 +205,14 @@ try {
     await compareTable(await Profile.open(browser, url), await Profile.open(browser, url));
   if (wanted.includes('lines'))
     await compareLines(await Profile.open(browser, url), await Profile.open(browser, url));
-  if (wanted.includes('page')) await comparePages(await Profile.open(browser, url), bare);
+  if (wanted.includes('page'))
+    await comparePages(
+      await Profile.open(browser, url),
+      bare,
+      beside && (await Profile.open(browser, beside.firstUrl)),
+    );
 } finally {
   await browser.close();
-  await Promise.all([server.close(), site.close()]);
+  await Promise.all([server.close(), site.close(), beside?.close()]);
 }
 conclude({ suite: 'app', rows, targets }, values.json);

@@ -5,6 +5,7 @@ import type { Browser, BrowserContext, Page } from 'playwright';
 import type { SpaceSession } from '../../src/app/session/space-session.ts';
 import type { TextChange } from '../../src/crdt/text/messages.ts';
 import { editorFinder, until } from '../browser.ts';
+import { throttle } from '../processor.ts';
 import { patienceMs } from '../server.ts';
 import { fill } from '../age/fill.ts';
 
@@ -45,7 +46,13 @@ async function contextOf(browser: Browser): Promise<BrowserContext> {
   return context;
 }
 
-async function caretMsOf(page: Page, url: string, which: 'any' | 'inText'): Promise<number> {
+async function caretMsOf(
+  page: Page,
+  url: string,
+  which: 'any' | 'inText',
+  throttleRate = 1,
+): Promise<number> {
+  const endThrottling = await throttle(page, throttleRate);
   await wait(settleMs);
   await page.goto(url, { waitUntil: 'commit' });
   await wait(openedMs);
@@ -54,6 +61,7 @@ async function caretMsOf(page: Page, url: string, which: 'any' | 'inText'): Prom
     caretMs = (await page.evaluate(() => (globalThis as unknown as InPage).appRecorder.caretMs()))[which];
     return caretMs !== undefined;
   });
+  await endThrottling();
   return caretMs ?? NaN;
 }
 
@@ -127,10 +135,10 @@ export class Profile {
   }
 
   /** Closes the page and opens it in a new tab. Returns when its caret stood in `text`, in ms. */
-  async reopen(text: string): Promise<number> {
+  async reopen(text: string, throttleRate = 1): Promise<number> {
     await this.#page.close();
     this.#page = await this.#page.context().newPage();
-    const caretMs = await caretMsOf(this.#page, this.url, 'inText');
+    const caretMs = await caretMsOf(this.#page, this.url, 'inText', throttleRate);
     if ((await this.text()) !== text) throw new Error('the page opened with another text');
     return caretMs;
   }

@@ -1,4 +1,5 @@
 /** A page in an empty profile, on one side of a line. */
+import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright';
 import { editorFinder } from '../browser.ts';
@@ -16,12 +17,16 @@ export interface Request {
 /** pages/probe.js. Its times are times of day. */
 declare const probe: {
   readonly arrival: Promise<{ beganMs: number; atMs: number; requests: Request[] }>;
+  readonly keyDelaysMs: number[];
   text(): string;
   type(word: string): number;
   whenShown(word: string): Promise<number>;
   expect(length: number, word: string): void;
   setOnline(isOnline: boolean): void;
 };
+
+/** Quick typing on a phone. */
+const keyIntervalMs = 200;
 
 export class Device {
   readonly page: Page;
@@ -65,6 +70,28 @@ export class Device {
   }
   setOnline(isOnline: boolean): Promise<void> {
     return this.page.evaluate(value => probe.setOnline(value), isOnline);
+  }
+  /** Types at a person's pace, whether or not the page keeps up. Returns the time from each key to the screen, in ms. */
+  async pressKeys(count: number): Promise<readonly number[]> {
+    const session = await this.page.context().newCDPSession(this.page);
+    const presses: Promise<unknown>[] = [];
+    while (presses.length < count) {
+      const key = { key: 'a', code: 'KeyA', windowsVirtualKeyCode: 65 };
+      presses.push(session.send('Input.dispatchKeyEvent', { type: 'keyDown', text: 'a', ...key }));
+      void session.send('Input.dispatchKeyEvent', { type: 'keyUp', ...key });
+      await wait(keyIntervalMs);
+    }
+    await Promise.all(presses);
+    await this.until(`probe.keyDelaysMs.length === ${count}`);
+    return this.page.evaluate(() => probe.keyDelaysMs.splice(0));
+  }
+  /** Resolves once the app loads without the server. */
+  async cacheApp(): Promise<void> {
+    await this.until(`navigator.serviceWorker.ready.then(({ active }) => new Promise(resolve => {
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = ({ data }) => resolve(data);
+      active.postMessage({ type: 'fill' }, [port2]);
+    }))`);
   }
   /** Resolves once the expression is true in the page. */
   async until(expression: string, withinMs = 60_000): Promise<void> {

@@ -2,6 +2,7 @@
 import process from 'node:process';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Browser } from 'playwright';
+import { throttle, watchNewWorkers } from '../processor.ts';
 import { Device, type Request } from './device.ts';
 import type { Room } from './rooms.ts';
 
@@ -12,6 +13,16 @@ interface Arrival {
   readonly editMs: number;
   /** Those of the page that were answered by `textMs`. */
   readonly requests: readonly Request[];
+  /** Processor time of the page's Workers by `editMs`. */
+  readonly workersMs: number;
+}
+
+interface JoinOptions {
+  readonly locale?: string | undefined;
+  /** How many times slower the page's thread runs. */
+  readonly throttleRate?: number;
+  /** Begins when the text shows, and is throttled too. */
+  readonly afterText?: (device: Device) => Promise<void>;
 }
 
 /** Long enough for the member to give up the link. */
@@ -35,19 +46,28 @@ export class Guest {
   }
 
   /** `browser` must have no other page, since `sleep` stops them all. */
-  static async join(browser: Browser, room: Room, locale?: string): Promise<Guest> {
+  static async join(browser: Browser, room: Room, options: JoinOptions = {}): Promise<Guest> {
+    const { locale, throttleRate = 1, afterText } = options;
     const { line, member, invitation } = room;
     const device = await Device.open(browser, line, 'near', locale);
     const { length } = await member.text();
     const word = newWord();
-    const [seenMs, { beganMs, atMs, requests }] = await Promise.all([
-      member.whenShown(word),
-      device.follow(invitation, length, word),
+    const endThrottling = await throttle(device.page, throttleRate);
+    const workersMsNow = await watchNewWorkers(browser);
+    const arriving = device.follow(invitation, length, word);
+    const [[seenMs, workersMs], { beganMs, atMs, requests }] = await Promise.all([
+      member.whenShown(word).then(async ms => [ms, await workersMsNow()] as const),
+      arriving,
+      arriving.then(() => afterText?.(device)),
     ]);
+    await endThrottling();
+    if (afterText !== undefined)
+      await member.until(`probe.text() === ${JSON.stringify(await device.text())}`);
     const guest = new Guest(browser, room, device, {
       textMs: atMs - beganMs,
       editMs: seenMs - beganMs,
       requests,
+      workersMs,
     });
     await guest.#check();
     return guest;
@@ -85,15 +105,6 @@ export class Guest {
     const backMs = Date.now();
     for (const { id } of renderers) process.kill(id, 'SIGCONT');
     return (await this.#exchangeWords()) - backMs;
-  }
-
-  /** Resolves once the app loads without the server. */
-  async cacheApp(): Promise<void> {
-    await this.device.until(`navigator.serviceWorker.ready.then(({ active }) => new Promise(resolve => {
-      const { port1, port2 } = new MessageChannel();
-      port1.onmessage = ({ data }) => resolve(data);
-      active.postMessage({ type: 'fill' }, [port2]);
-    }))`);
   }
 
   /** Opens the space again on another line. Returns how soon after the navigation edits flow. */

@@ -34,14 +34,16 @@ const { values } = parseArgs({
     runs: { type: 'string', default: '5' },
     keys: { type: 'string', default: '5000' },
     history: { type: 'string', default: '40000' },
-    only: { type: 'string', default: 'join,languages,network,signatures,slow' },
+    only: { type: 'string', default: 'join,typing,languages,network,signatures,slow' },
     stay: { type: 'string', default: '300' },
     checkout: { type: 'string' },
     beside: { type: 'string' },
+    throttle: { type: 'string', default: '1' },
   },
 });
 
 const samples = new Samples();
+const throttleRate = wholeOption('throttle', values.throttle);
 const say = (line: string): void => void process.stderr.write(`${line}\n`);
 const keysFor = (option: 'keys' | 'history') =>
   keysOf(readTrace(values.trace), wholeOption(option, values[option], 1024));
@@ -54,12 +56,38 @@ async function measureJoining(setting: Setting, guests: Browser, runs: number): 
     peerloomRoom(setting, keys, { hasMailbox: true }),
     peerloomRoom(setting, keys, { hasMailbox: false }),
   ]);
-  await timeJoins(guests, runs, [
+  const cases: JoinCase[] = [
     { subject: 'invitation', library: 'y-webrtc', room: theirs },
     { subject: 'invitation', library: 'peerloom', room: usual },
     { subject: 'invitation, no mailbox', library: 'peerloom', room: bare },
     { subject: 'invitation, no UDP', library: 'peerloom', room: relayed, blocksUdp: true },
-  ]);
+  ];
+  if (values.beside !== undefined)
+    for (const hasMailbox of [true, false]) {
+      const room = await peerloomRoom({ ...setting, checkout: resolve(values.beside) }, keys, { hasMailbox });
+      const subject = hasMailbox ? 'invitation' : 'invitation, no mailbox';
+      cases.push({ subject, library: 'other version', room });
+    }
+  await timeJoins(guests, runs, cases);
+}
+
+/** The guest types from the moment that the text shows, while the rest of the app loads, and again later. */
+async function measureTyping(setting: Setting, guests: Browser, runs: number): Promise<void> {
+  const room = await peerloomRoom(setting, keysFor('keys'), { hasMailbox: true });
+  const afterText = async (device: Device): Promise<void> => {
+    for (const subject of ['the first seconds', 'later']) {
+      const delaysMs = await device.pressKeys(40);
+      const row = { subject, library: 'peerloom', unit: 'ms' } as const;
+      samples.add({ ...row, measure: 'key to screen, p95' }, quantile(delaysMs, 0.95));
+      say(`${subject}: ${delaysMs.map(Math.round).join(' ')}`);
+      await device.cacheApp();
+      await wait(2000);
+    }
+  };
+  for (let run = 1; run <= runs; run++) {
+    await (await Guest.join(guests, room, { throttleRate, afterText })).leave();
+    await room.member.page.evaluate('peerloom.session.mailbox.sync()');
+  }
 }
 
 async function measureLanguages(setting: Setting, guests: Browser, runs: number): Promise<void> {
@@ -92,14 +120,15 @@ async function timeJoins(guests: Browser, runs: number, cases: readonly JoinCase
   for (let run = 0; run <= runs; run++)
     for (const { room, blocksUdp = false, locale, ...row } of cases) {
       room.line.blocksUdp = blocksUdp;
-      const guest = await Guest.join(guests, room, locale);
+      const guest = await Guest.join(guests, room, { locale, throttleRate });
       await guest.leave();
       // Otherwise the next guest would be timed on the last one's word, which only a link could bring.
       if (room.hasMailbox) await room.member.page.evaluate('peerloom.session.mailbox.sync()');
       if (run === 0) continue;
-      const { textMs, editMs, requests } = guest.arrival;
+      const { textMs, editMs, requests, workersMs } = guest.arrival;
       samples.add({ ...row, measure: 'text', unit: 'ms' }, textMs);
       samples.add({ ...row, measure: 'first edit arrives', unit: 'ms' }, editMs);
+      samples.add({ ...row, measure: 'in Workers until then', unit: 'ms' }, workersMs);
       samples.add({ ...row, measure: 'requests', unit: 'count' }, requests.length);
       say(
         `${run}/${runs} ${row.subject}, ${row.library}: text ${textMs.toFixed(0)}, edit ${editMs.toFixed(0)}`,
@@ -156,7 +185,7 @@ async function measureSlowLines(setting: Setting, guests: Browser, runs: number)
   const room = await peerloomRoom(setting, keysFor('keys'), { hasMailbox: false });
   room.line.setRoundTripMs(0);
   const guest = await Guest.join(guests, room);
-  await guest.cacheApp();
+  await guest.device.cacheApp();
   for (const seconds of [2, 5])
     for (const blocksUdp of [true, false]) {
       const subject = `round trips of ${seconds} s${blocksUdp ? ', no UDP' : ''}`;
@@ -179,10 +208,22 @@ function targets() {
   const ours = (subject: string, measure: string) => samples.row(subject, measure, 'peerloom');
   const theirs = (measure: string) => samples.row('invitation', measure, 'y-webrtc');
   const edit = 'first edit arrives';
+  const key = 'key to screen, p95';
+  const most =
+    throttleRate === 1
+      ? { text: 0.9, noMailbox: 1.1, edit: 1.0 }
+      : { text: 1.0, noMailbox: 1.25, edit: 1.15 };
   return [
-    targetOf('text ÷ y-webrtc', ours('invitation', 'text'), theirs('text'), 0.9),
+    targetOf('text ÷ y-webrtc', ours('invitation', 'text'), theirs('text'), most.text),
+    targetOf(
+      'text without a mailbox ÷ y-webrtc',
+      ours('invitation, no mailbox', 'text'),
+      theirs('text'),
+      most.noMailbox,
+    ),
+    targetOf('a key in the first seconds ÷ later', ours('the first seconds', key), ours('later', key), 2),
     limitOf(ours('invitation', 'requests'), 20),
-    targetOf('first edit ÷ y-webrtc', ours('invitation', edit), theirs(edit), 1.2),
+    targetOf('first edit ÷ y-webrtc', ours('invitation', edit), theirs(edit), most.edit),
     targetOf(
       'first edit without UDP ÷ with',
       ours('invitation, no UDP', edit),
@@ -199,6 +240,7 @@ function targets() {
 
 const parts = new Map([
   ['join', measureJoining],
+  ['typing', measureTyping],
   ['languages', measureLanguages],
   ['network', measureNetwork],
   ['signatures', measureSignatures],

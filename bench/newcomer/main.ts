@@ -3,7 +3,7 @@
  * paper, with the history it was written in. How long until the text is there, beside y-webrtc with
  * Yjs. See bench/README.md.
  */
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import {
@@ -33,6 +33,8 @@ const { values } = parseArgs({
     browsers: { type: 'string', default: '1' },
     'per-batch': { type: 'string', default: '1' },
     only: { type: 'string' },
+    beside: { type: 'string' },
+    throttle: { type: 'string', default: '1' },
   },
 });
 /** What is taken from an arrival, in ms; the first is what a person waits for. */
@@ -41,6 +43,7 @@ const measures: readonly (readonly [name: string, of: (arrival: Arrival) => numb
   ['from the first link until the text is there', ({ linkedMs, shownMs }) => shownMs - linkedMs],
   ['from the navigation until the editor holds it', ({ heldMs }) => heldMs],
   ['from the navigation until all is verified', ({ verifiedMs }) => verifiedMs],
+  ['in the commit Worker until then', ({ workersMs }) => workersMs],
 ];
 
 const say = (line: string): void => void process.stderr.write(`${line}\n`);
@@ -49,10 +52,11 @@ async function main(): Promise<void> {
   warnWhenBusy();
   const browsers = wholeOption('browsers', values.browsers);
   const trace = readTrace(values.trace);
-  const contestants = [new Peerloom(), new YWebrtc()].filter(
+  const contestants: Contestant[] = [new Peerloom(), new YWebrtc()].filter(
     ({ library }) => values.only === undefined || values.only === library,
   );
   if (contestants.length === 0) throw new Error('--only takes peerloom or y-webrtc.');
+  if (values.beside !== undefined) contestants.push(new Peerloom([], resolve(values.beside)));
   const arrivals = new Map(contestants.map(({ library }) => [library, [] as Arrival[]]));
   let failed: string | undefined;
   const letter = await Letter.open();
@@ -71,11 +75,11 @@ async function main(): Promise<void> {
   const rows: Row[] = [];
   const targets: Target[] = [];
   for (const [measure, of] of measures) {
-    const [ours, theirs] = ['peerloom', 'y-webrtc'].map(library => {
+    const [ours, theirs, beside] = ['peerloom', 'y-webrtc', 'beside'].map(library => {
       const values = arrivals.get(library)?.map(of);
       return values && rowOf({ subject: trace.name, measure, library, unit: 'ms' }, values, failed);
     });
-    rows.push(...[ours, theirs].filter(row => row !== undefined));
+    rows.push(...[ours, theirs, beside].filter(row => row !== undefined));
     const must = measure.endsWith('there') && targetOf(`${measure} ÷ y-webrtc`, ours, theirs, 1.0);
     if (must) targets.push(must);
   }
@@ -97,14 +101,14 @@ async function receive(
       rooms.push(room);
       const perBatch = wholeOption('per-batch', values['per-batch']);
       // Yjs merges keys, so larger transactions leave the same document.
-      await room.write(trace, room.library === 'peerloom' ? perBatch : Math.max(100, perBatch));
+      await room.write(trace, room.library === 'y-webrtc' ? Math.max(100, perBatch) : perBatch);
       say(`${room.library}: ${trace.name} is written`);
     }
     // The first of each is a warm-up: the page that answers has never answered anybody. The page
     // that is second comes right after the other's has left.
     for (let run = 0; run <= runs; run++)
       for (const room of run % 2 === 0 ? rooms : rooms.toReversed()) {
-        const arrival = await room.welcome();
+        const arrival = await room.welcome(wholeOption('throttle', values.throttle));
         if (run > 0) arrived(room, arrival);
         const said = Object.entries(arrival).map(([name, ms]) => `${name} ${(ms as number).toFixed(0)}`);
         say(`${run > 0 ? `run ${run} of ${runs}` : 'warm-up'}, ${room.library}: ${said.join(', ')}`);

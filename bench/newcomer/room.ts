@@ -7,6 +7,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { Browser, BrowserContext, Page } from 'playwright';
 import { editorFinder, launchBrowser, until } from '../browser.ts';
+import { throttle, watchNewWorkers } from '../processor.ts';
 import { patienceMs } from '../server.ts';
 import type { Trace } from '../text/traces.ts';
 import type { Contestant, Space } from '../typing/contestant.ts';
@@ -51,6 +52,8 @@ export interface Arrival {
   readonly shownMs: number;
   /** Until all that was signed was there and checked as well; the same if nothing is signed. */
   readonly verifiedMs: number;
+  /** Processor time of the commit Worker by then. The verifier's has ended, and cannot be read. */
+  readonly workersMs: number;
 }
 
 const recorder = fileURLToPath(new URL('pages/recorder.js', import.meta.url));
@@ -97,7 +100,7 @@ export class Room {
       (globalThis as unknown as InPage).yWebrtc?.writeShort();
     });
     this.#text = trace.end;
-    if (perBatch === 1 && this.library === 'peerloom') {
+    if (perBatch === 1 && this.library !== 'y-webrtc') {
       await fill(this.#home, changes);
       return;
     }
@@ -119,8 +122,8 @@ export class Room {
       );
   }
 
-  /** A newcomer follows the link in a letter, reads, and goes. */
-  async welcome(): Promise<Arrival> {
+  /** A newcomer follows the link in a letter, reads, and goes. Its page's thread is `throttleRate` times slower. */
+  async welcome(throttleRate = 1): Promise<Arrival> {
     const url = await this.#space.urlFor(++this.#comers, this.#home);
     const context = await contextOf(this.#browser);
     try {
@@ -129,18 +132,27 @@ export class Room {
       }, this.#text.length);
       const page = await context.newPage();
       page.setDefaultTimeout(patienceMs);
+      const endThrottling = await throttle(page, throttleRate);
+      const workersMsNow = await watchNewWorkers(this.#browser);
       await this.#letter.follow(page, url);
       // Whatever is asked of a page takes its thread from what is measured.
-      await wait(arrivedMs);
+      await wait(arrivedMs * throttleRate);
       let arrival: Arrival | undefined;
       await until('the newcomer has the text and all of its log', async () => {
         const { linkedMs, heldMs, shownMs, verifiedMs } = await page.evaluate(() =>
           (globalThis as unknown as InPage).newcomerRecorder.times(),
         );
         if (heldMs !== undefined && shownMs !== undefined && verifiedMs !== undefined)
-          arrival = { linkedMs: linkedMs ?? heldMs, heldMs, shownMs, verifiedMs };
+          arrival = {
+            linkedMs: linkedMs ?? heldMs,
+            heldMs,
+            shownMs,
+            verifiedMs,
+            workersMs: await workersMsNow(),
+          };
         return arrival !== undefined;
       });
+      await endThrottling();
       const text = await page.evaluate(() => (globalThis as unknown as InPage).newcomerRecorder.text());
       if (arrival === undefined || text !== this.#text) throw new Error('the newcomer reads another text');
       return arrival;

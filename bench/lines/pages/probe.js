@@ -27,7 +27,15 @@
       }, 10);
     });
 
+  // A task that is posted in a frame runs once that frame is drawn. An ordinary one would wait behind further keys.
+  const keyDelaysMs = [];
+  const afterFrame = run =>
+    requestAnimationFrame(() => globalThis.scheduler.postTask(run, { priority: 'user-blocking' }));
+  const noteKey = ({ timeStamp }) => afterFrame(() => keyDelaysMs.push(performance.now() - timeStamp));
+  addEventListener('keypress', noteKey, { capture: true });
+
   globalThis.probe = {
+    keyDelaysMs,
     text: () => view().state.doc.toString(),
     type(word) {
       const atMs = Date.now();

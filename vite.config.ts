@@ -149,18 +149,21 @@ const preloadsWhenCached: Plugin = {
   },
 };
 
+/** Not `tab-history` and `peer-network`: reopening a long space waits for them without a code cache, and calls little of them. */
+const beforeFirstText = /^assets\/(?:shell|document-engine|editor|links|local-mailbox)-/;
+
 /**
- * Has Chromium compile the editor whole while it comes. Half of its functions run before the first word is on the screen, and would be compiled one by
- * one on the page's thread. (V8, "Explicit compile hints", 2025: the comment has to be the file's first.)
+ * Has Chromium compile what the first text waits for whole, on another thread, while it downloads. Otherwise each
+ * function is compiled on the page's thread when it is first called. (V8, "Explicit compile hints", 2025: the comment has to be the file's first.)
  */
-const editorCompiledAhead: Plugin = {
-  name: 'peerloom-editor-compiled-ahead',
+const compiledAhead: Plugin = {
+  name: 'peerloom-compiled-ahead',
   apply: 'build',
   generateBundle: {
     order: 'post',
     handler(_options, bundle) {
       for (const file of Object.values(bundle))
-        if (file.type === 'chunk' && file.fileName.startsWith('assets/editor-'))
+        if (file.type === 'chunk' && beforeFirstText.test(file.fileName))
           file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
     },
   },
@@ -190,9 +193,11 @@ export default defineConfig({
     modulePreload: {
       polyfill: false,
       // Chunks are few and large. To ask for what they import ahead of them takes the page's thread longer than it saves.
-      // The links and the mailbox are the exception: a guest waits for them, and they download beside the catalogue.
+      // The exceptions are those that the first text waits for, which would otherwise load their imports a round trip later.
       resolveDependencies: (file, dependencies) =>
-        dependencies.filter(name => name.endsWith('.css') || /\/(links|local-mailbox)-/.test(file)),
+        dependencies.filter(
+          name => name.endsWith('.css') || /\/(links|local-mailbox|tab-history)-/.test(file),
+        ),
     },
     reportCompressedSize: false,
     rolldownOptions: {
@@ -250,7 +255,7 @@ export default defineConfig({
     plainTemplates,
     shellBesideEntry,
     preloadsWhenCached,
-    editorCompiledAhead,
+    compiledAhead,
     hashesOfCurvesApart,
     slimSimplePeer,
     labBeside(pagePlugins),

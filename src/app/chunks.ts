@@ -144,15 +144,19 @@ const editorSettled = (): Promise<unknown> =>
     load.editor().then(resolve, resolve);
   }));
 
-let extrasWait: Promise<unknown> | undefined;
+const extrasWaits: Promise<unknown>[] = [];
 
-/** What a page can do without is not requested before `until` resolves. Call it before the page is drawn. */
+/** What a page can do without is not requested before `until` resolves. Call it before the last such wait ends. */
 export function postponeExtras(until: Promise<unknown>): void {
-  extrasWait = until;
+  extrasWaits.push(until);
 }
 
 /** Resolves when the line is free for what a page can do without. */
-export const lineIsFree = (): Promise<unknown> => editorSettled().then(() => extrasWait);
+export async function lineIsFree(): Promise<void> {
+  await editorSettled();
+  // The loop also sees those that are added meanwhile.
+  for (const wait of extrasWaits) await wait;
+}
 
 /** Runs `run` once the page can be typed in. Whatever loads before that shares the line with the editor. */
 export function afterOpening(run: () => void): void {

@@ -36,9 +36,10 @@ async function main(): Promise<void> {
   }
   const starting = import('./start.ts');
   if (arrival.type === 'opening') preload('editor');
-  // The first screen formats a number, and this thread is idle while the chunks load.
   await language;
-  loadLocaleData();
+  // The first screen formats a number, and this thread is idle while the chunks load. A guest's is not: its commit
+  // Worker reads the locale data.
+  if (arrival.type !== 'opening' || !arrival.isGuest) loadLocaleData();
   const { start } = await starting;
   start(root, arrival);
 }

@@ -2,7 +2,7 @@
 import { MissingInBrowser, storageForKeys } from '../storage/indexeddb/missing-in-browser.ts';
 import { keptAside } from '../storage/indexeddb/spaces-aside.ts';
 import type { Arrival } from './runtime/arrival.ts';
-import { afterOpening, lineIsFree, load, whenLoaded } from './chunks.ts';
+import { afterOpening, lineIsFree, load, postponeExtras, whenLoaded } from './chunks.ts';
 import { invitationHere, stayHere } from './sharing/invitation.ts';
 import { isRouteOf, parseRoute, type Route } from './session/route.ts';
 import { appRoot } from './session/app-root.ts';
@@ -30,18 +30,19 @@ const own = () => ({
 });
 
 /**
- * On a first visit the fonts would share the line with the editor, so the frame uses the system's until
- * the editor is there, and a guest's text is `shown`. Then they are requested at once: a browser would wait until it has laid out a
- * word in them, and would draw that word twice.
+ * On a first visit the fonts would share the line with the editor and a guest's text, so the frame uses the system's
+ * until then. A guest may be typing by the time they arrive, so its page changes to both at once, with one layout.
+ * Anyone else's are requested before the first word: a browser would wait until it has laid out a word in them, and
+ * would draw that word twice.
  */
-async function loadFacesAfterEditor(shown: Promise<void> | undefined): Promise<void> {
+async function loadFacesAfterEditor(isGuest: boolean): Promise<void> {
   const { classList } = document.documentElement;
   classList.add('system-fonts');
-  await shown;
   await lineIsFree();
+  const faces = ['Source Sans 3 Variable', 'Source Serif 4 Variable'];
+  const loaded = Promise.allSettled(faces.map(face => document.fonts.load(`1em '${face}'`)));
+  if (isGuest) await loaded;
   classList.remove('system-fonts');
-  for (const face of ['Source Sans 3 Variable', 'Source Serif 4 Variable'])
-    document.fonts.load(`1em '${face}'`).catch(() => undefined);
 }
 
 export function start(root: HTMLElement, arrival: Arrival): void {
@@ -49,7 +50,8 @@ export function start(root: HTMLElement, arrival: Arrival): void {
     console.error(error);
     shell.showFailed(root, failureOf(error, arrival));
   });
-  if (arrival.type === 'opening') void loadFacesAfterEditor(arrival.isGuest ? shown : undefined);
+  if (arrival.type === 'opening' && arrival.isGuest) postponeExtras(shown);
+  if (arrival.type === 'opening') void loadFacesAfterEditor(arrival.isGuest);
   watchLengthLimits(document, (field, most) => showAtField(field, tooLongWords(most)));
   // A page that comes back from the browser's back-forward cache has closed its space, so it starts
   // again.

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { keysFirst } from './keys-first.ts';
+import { keysFirst, typingPause } from './keys-first.ts';
 
 let done: string[];
 const comes = (what: string): void => keysFirst(() => done.push(what));
@@ -68,4 +68,22 @@ test('a task that fails does not stop the others', () => {
   expect(done).toEqual(['a']);
   expect(failed).toHaveBeenCalledOnce();
   vi.unstubAllGlobals();
+});
+
+test('long work begins in a pause of the typing, or at its deadline if none comes', async () => {
+  const typeFor = async (keys: number): Promise<void> => {
+    for (let key = 0; key < keys; key++) {
+      press();
+      await vi.advanceTimersByTimeAsync(200);
+    }
+  };
+  press();
+  void typingPause(1000, 10_000).then(() => done.push('in a pause'));
+  void typingPause(1000, 2500).then(() => done.push('at the deadline'));
+  await typeFor(10);
+  expect(done).toEqual([]);
+  await typeFor(10);
+  expect(done).toEqual(['at the deadline']);
+  await vi.advanceTimersByTimeAsync(800);
+  expect(done).toEqual(['at the deadline', 'in a pause']);
 });

@@ -51,6 +51,13 @@ export function letIn(): void {
   }
 }
 
+/** Resolves once no key has been pressed for `pauseMs`, or after `withinMs`. For work too long to fit between keys. */
+export async function typingPause(pauseMs: number, withinMs: number): Promise<void> {
+  const giveUpMs = performance.now() + withinMs;
+  const remainingMs = (): number => Math.min(pressedMs + pauseMs, giveUpMs) - performance.now();
+  while (remainingMs() > 0) await new Promise(resolve => setTimeout(resolve, remainingMs()));
+}
+
 const letInWhenDrawn = (): void => afterFrame(() => setTimeout(letIn, drawnMs));
 
 /** Runs before the letter is written and sent, so it sets no timer unless something waits. */

@@ -383,7 +383,8 @@ export class LocalSession implements SpaceSession {
       () => this.network.hasCutLink,
     );
     const serveGuests = (): void => {
-      if (this.#guests === undefined && this.catalogue.document.root.has(guestLinksMap)) void this.guests();
+      if (this.#guests === undefined && this.catalogue.document.root.has(guestLinksMap))
+        void lineIsFree().then(() => this.guests());
     };
     this.catalogue.subscribe(serveGuests);
     serveGuests();

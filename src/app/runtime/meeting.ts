@@ -124,6 +124,8 @@ export class Meeting {
       })
       .catch(() => undefined);
     await this.#loadPeerNetwork();
+    // The first text is stored before it shows. By now a connection is free for the Worker's script.
+    this.courier.begin();
   }
 
   async #loadPeerNetwork(): Promise<void> {

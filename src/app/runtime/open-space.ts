@@ -9,32 +9,25 @@ import { until, within } from '../../space/until.ts';
 import { webSystem } from '../../space/web/system.ts';
 import { isEmpty } from '../../storage/store.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
-import { keysFirst, letIn } from '../../ui/keys-first.ts';
+import { keysFirst, letIn, typingPause } from '../../ui/keys-first.ts';
 import { adapters, load, postponeExtras } from '../chunks.ts';
 import { askWhileUnsaved } from './before-unload.ts';
 import { carriedKeys, reloadIfDisconnected } from './disconnected.ts';
+import { awaitFirstText, nextChange } from './first-text.ts';
 import type { Gathered } from './gather.ts';
 import { LocalSession } from './local-session.ts';
 import { documentHref } from '../session/route.ts';
 import { linkOf, pageServers } from '../session/page-servers.ts';
+import { nobodyAfterMs } from '../sharing/guest-patience.ts';
 import { shelfOf } from './shelf.ts';
 
-/**
- * A guest has nothing to see before somebody is reached. To draw the page takes the thread longer
- * than all the messages that bring up a link, and each of them would wait for it. So for this long
- * the page waits for them instead.
- */
-const drawnWithinMs = 700;
-/** The rest of the app would share the line with a guest's first link, so it waits this long for that. */
-const reachedWithinMs = 2500;
-/** … and this long for the first exchange on it. */
-const syncedWithinMs = 600;
-/** If nobody is there, the page waits this long for the mailbox's words: there may be none. */
-const wordsWithinMs = 200;
 /** After a reload people should see what they saw before. It arrives with the first links, or not soon. */
 const seenWithinMs = 1500;
 /** Verifying takes a whole processor, which a guest's page needs first to draw itself. */
 const verifiedAfterMs = 400;
+/** It also reads whole packs on the page's thread, so it begins in a pause of the typing, if one comes. */
+const verifiedInPauseMs = 1000;
+const verifiedWithinMs = 10_000;
 
 /**
  * Meanwhile a guest's connection is being made, and the browser reports each of its steps between
@@ -103,13 +96,15 @@ async function open(gathered: Gathered): Promise<LocalSession> {
     if (event.type === 'copy' && event.isThere)
       void profiles.countCopy(spaceId).then(() => reopen(session), ignoreExpected);
   });
-  const reached = isGuest && isEmpty(stored) ? meeting.reached(reachedWithinMs) : undefined;
+  const reached = isGuest && isEmpty(stored) ? meeting.reached(nobodyAfterMs) : undefined;
   const started = session.start();
   // If it does not come, the page says that something is missing.
   const seen = within(webSystem, seenWithinMs, runtime.driver, () => session.missing() === 0);
   if (reached !== undefined) {
     meeting.connectNow();
-    await welcome(session, reached);
+    const { drawable, settled } = awaitFirstText(session, reached);
+    postponeExtras(settled);
+    await drawable;
   }
   await Promise.all([started, seen]);
   // The page is reloading, and keys that are pressed meanwhile would go nowhere.
@@ -136,7 +131,9 @@ async function openRuntime(gathered: Gathered): Promise<SpaceRuntime> {
   const { documentEngine } = await load.documentEngine();
   await turn(isGuest);
   const verifier: LazyAdapters['verifier'] = async setup => {
+    await load.editor().catch(() => undefined);
     await delay(verifiedAfterMs);
+    await typingPause(verifiedInPauseMs, verifiedWithinMs);
     return (await import('./verifier.ts')).verifierInWorker(setup);
   };
   const mailbox: LazyAdapters['mailbox'] = async spaceId => {
@@ -172,30 +169,4 @@ export function reopen(session: LocalSession): void {
   });
 }
 
-/**
- * A new guest takes the first text from the mailbox or from a peer, whichever is faster. Resolves when
- * the page should be drawn.
- */
-async function welcome(session: LocalSession, reached: Promise<boolean>): Promise<void> {
-  const changed = nextChange(session);
-  void session.loadMailbox();
-  const isInSync = (): boolean =>
-    [...session.replica.links].some(({ resyncing, clock }) => !resyncing && clock.ahead + clock.behind === 0);
-  const arrived = reached.then(async isLinked => {
-    if (isLinked) await within(webSystem, syncedWithinMs, session.driver, isInSync);
-    else await Promise.race([changed, delay(wordsWithinMs)]);
-  });
-  postponeExtras(arrived);
-  await Promise.race([changed, arrived, delay(drawnWithinMs)]);
-}
-
 const delay = (ms: number): Promise<void> => new Promise(resolve => setTimeout(resolve, ms));
-
-function nextChange(session: LocalSession): Promise<void> {
-  return new Promise(resolve => {
-    const unsubscribe = session.subscribeDocuments(() => {
-      unsubscribe();
-      resolve();
-    });
-  });
-}

@@ -8,7 +8,6 @@ import type { SyncStatus } from '../../replica/status.ts';
 import { afterOpening, load, whenLoaded } from '../chunks.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { RemarkController } from '../status/remark-controller.ts';
-import { afterFirstPicture } from '../../ui/after-frame.ts';
 import type { DocumentsController } from '../documents/documents-controller.ts';
 import { nobodyAfterMs } from './guest-patience.ts';
 import { documentInvitedTo } from './invitation.ts';
@@ -80,11 +79,9 @@ export class GuestController {
       load.joining().catch(() => this.#wait(false));
       return;
     }
-    // A guest who has the text already is not waiting for the steps.
-    const later = this.#isBlank(session) ? afterFirstPicture : afterOpening;
-    later(() => {
-      const loading = whenLoaded('joining');
-      setTimeout(() => void loading.then(() => this.#wait(this.#isBlank(session))), nobodyAfterMs);
+    const patienceOver = new Promise(resolve => setTimeout(resolve, nobodyAfterMs));
+    afterOpening(() => {
+      void Promise.all([whenLoaded('joining'), patienceOver]).then(() => this.#wait(this.#isBlank(session)));
     });
   }
   /** Nothing has arrived, and nothing was written or made here. */

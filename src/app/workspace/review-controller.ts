@@ -1,7 +1,7 @@
 /** Shows Review over the document: after a stretch apart, and while it has entries. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { Following } from '../../ui/following.ts';
-import { load } from '../chunks.ts';
+import { lineIsFree, load } from '../chunks.ts';
 import type { DocumentsController } from '../documents/documents-controller.ts';
 import type { Merge } from '../session/merge-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -44,13 +44,15 @@ export class ReviewController {
     if (merge === undefined && !this.#hasEntries && !this.#isSetAside) return nothing;
     if (!this.#isLoaded) {
       // If it does not load, the next update tries again. The entries are stored.
-      load.merge().then(
-        () => {
-          this.#isLoaded = true;
-          space.requestUpdate();
-        },
-        (error: unknown) => console.error(error),
-      );
+      lineIsFree()
+        .then(load.merge)
+        .then(
+          () => {
+            this.#isLoaded = true;
+            space.requestUpdate();
+          },
+          (error: unknown) => console.error(error),
+        );
       return nothing;
     }
     return html`<ws-merged

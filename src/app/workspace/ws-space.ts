@@ -8,7 +8,7 @@ import { customElement, property, query, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
-import { afterOpening, load, preload } from '../chunks.ts';
+import { afterOpening, lineIsFree, load, preload } from '../chunks.ts';
 import { CommentingController } from './commenting-controller.ts';
 import { isReadable, removedLine } from '../documents/absence.ts';
 import type { DocumentElement } from '../documents/kind.ts';
@@ -167,7 +167,7 @@ export class WsSpace extends LitElement {
     }
     // Notes use the editor too.
     if (!session.isReader && current?.kind !== 'page') preload('editor');
-    if (session.isReader || session.lockState() !== undefined) preload('locks');
+    if (session.isReader || session.lockState() !== undefined) void lineIsFree().then(() => preload('locks'));
     this.#guest.look(session, changed);
     if (!isCramped && (this.joining || hasCompany(this.#status.view))) this.#panels.greet();
   }

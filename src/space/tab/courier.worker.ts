@@ -45,6 +45,9 @@ const say = (message: FromCourier): void => {
 const beatEvery = (ms: number) => setInterval(() => say({ type: 'tick' }), ms);
 let beat = beatEvery(tickEveryMs);
 
+// A process's first number format reads the locale data, for some 40 ms. Here that does not delay a newcomer's page.
+new Intl.NumberFormat().format(0);
+
 async function commit(group: readonly [Asked, ...Asked[]]): Promise<CommitResult> {
   const store = await opening;
   const signatures = await Promise.all(group.map(async ({ sign }) => sign && (await signed(sign.message))));

@@ -667,7 +667,7 @@ module.exports = {
           '^src/space/testing\\.ts$',
           TEST,
           '^src/sim/(main\\.ts$|year/|locks/|mailbox/|packs/)',
-          '^src/(space/process|coursework)/',
+          '^src/(space/process|net/node-webrtc|coursework)/',
         ],
       },
       to: { dependencyTypes: ['core'] },

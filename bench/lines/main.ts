@@ -22,6 +22,7 @@ import {
   wholeOption,
 } from '../report.ts';
 import { readTrace } from '../text/traces.ts';
+import type { Device } from './device.ts';
 import { Guest } from './guest.ts';
 import { peerloomRoom, yWebrtcRoom, type Room, type Setting } from './rooms.ts';
 

@@ -3,11 +3,12 @@
  * client sends it again after a second. That is a slow address; one whose backlog stays full is dead.
  */
 import dns from 'node:dns';
-import { once } from 'node:events';
+import { EventEmitter, once } from 'node:events';
+import { get } from 'node:http';
 import { connect, getDefaultAutoSelectFamilyAttemptTimeout, type Socket } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { AddressDeadline } from './address-deadline.ts';
 import { nodeFetch } from './node-fetch.ts';
 import { relayPlatform } from './relay-platform.ts';
@@ -30,6 +31,9 @@ const listener = `
 `;
 
 const cleanUps: (() => unknown)[] = [];
+beforeEach(context => {
+  context.skip(process.platform !== 'linux', 'it relies on Linux’s backlog and its many loopback addresses');
+});
 afterEach(async () => {
   for (const cleanUp of cleanUps.splice(0)) await cleanUp();
   vi.restoreAllMocks();
@@ -46,6 +50,8 @@ async function listen(host: string, wantedPort = 0) {
     for (const filler of fillers.splice(0)) filler.destroy();
   };
   const block = async () => {
+    // An answer shows that the backlog is empty again.
+    await once(get({ host, port, path: '/empty', agent: false }), 'response');
     Atomics.store(gate, 0, 1);
     worker.postMessage('block');
     await once(worker, 'message');
@@ -64,11 +70,17 @@ async function listen(host: string, wantedPort = 0) {
   return { port, block, unblock, close };
 }
 
+/** Emits `answered` once a lookup is over, and the first address is being tried. */
 function resolveTo(...addresses: string[]) {
+  const lookups = new EventEmitter();
   const found = addresses.map(address => ({ address, family: 4 }));
   const lookup = (_name: string, _options: unknown, done: (error: null, all: typeof found) => void) =>
-    setImmediate(done, null, found);
+    setImmediate(() => {
+      done(null, found);
+      lookups.emit('answered');
+    });
   vi.spyOn(dns, 'lookup').mockImplementation(lookup as never);
+  return lookups;
 }
 
 let names = 0;
@@ -96,17 +108,18 @@ const defaultMs = getDefaultAutoSelectFamilyAttemptTimeout();
 describe.each(Object.entries(clients))('a %s', (_, reaches) => {
   test('[NET172] reaches a slow first address after a few attempts, and then at once', async () => {
     const slow = await listen('127.0.0.1');
-    resolveTo('127.0.0.1', '127.0.0.2');
+    const lookups = resolveTo('127.0.0.1', '127.0.0.2');
     const url = newUrl(slow.port);
     const attempt = async () => {
       await slow.block();
       const outcome = reaches(url);
+      await once(lookups, 'answered');
       await wait(defaultMs + 100);
       slow.unblock();
       return outcome;
     };
     expect(await attempt()).toBe(false);
-    expect(AddressDeadline.of(url).ms).toBe(2 * defaultMs);
+    await expect.poll(() => AddressDeadline.of(url).ms).toBe(2 * defaultMs);
     let failures = 1;
     while (!(await attempt())) expect(++failures).toBeLessThan(6);
     expect(await attempt()).toBe(true);

@@ -51,8 +51,8 @@ export class AddressDeadline {
     };
     socket.on('connectionAttempt', () => (attemptBeganMs = performance.now()));
     socket.on('connectionAttemptTimeout', () => (hasAbandoned = true));
-    socket.on('connectionAttemptFailed', (address, _port, _family, error) => {
-      isServerDown ||= this.#showsOutage({ ...error, address });
+    socket.on('connectionAttemptFailed', (address, _port, _family, { code }: NodeJS.ErrnoException) => {
+      isServerDown ||= this.#showsOutage({ code, address });
       if (isServerDown) sampleRoundTrip();
     });
     socket.once('close', onClose);
@@ -79,6 +79,6 @@ export class AddressDeadline {
 
 /** The members of Node's system errors that matter here. */
 interface Failure {
-  readonly code?: string;
+  readonly code?: string | undefined;
   readonly address?: string;
 }

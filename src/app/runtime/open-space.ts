@@ -131,6 +131,7 @@ async function openRuntime(gathered: Gathered): Promise<SpaceRuntime> {
   const { documentEngine } = await load.documentEngine();
   await turn(isGuest);
   const verifier: LazyAdapters['verifier'] = async setup => {
+    // The page reports an editor that fails to load, and the history must be verified all the same.
     await load.editor().catch(() => undefined);
     await delay(verifiedAfterMs);
     await typingPause(verifiedInPauseMs, verifiedWithinMs);

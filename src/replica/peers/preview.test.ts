@@ -43,7 +43,7 @@ describe('the peer that is asked', () => {
       lone.hear('newcomer', { type: 'look', documentId: page });
       const [{ text } = { text: '' }] = lone.sentOf('shown');
       expect(text.length).toBeGreaterThan(lookBytesMax / 3 - 3);
-      expect(text.isWellFormed()).toBe(true);
+      expect(text).not.toMatch(/\p{Surrogate}/u);
     },
   );
 });

@@ -5,7 +5,7 @@ test('a tap on a notification goes to a tab of its space, or opens one', async (
   const tab = { url: 'https://app.test/#/club/minutes', focus: vi.fn(async () => {}), postMessage: vi.fn() };
   const clients = { matchAll: async () => [tab], openWindow: vi.fn() };
   const worker = {
-    appFiles: [],
+    precachedFiles: [],
     clients,
     registration: { scope: 'https://app.test/' },
     addEventListener: (type, listener) => listeners.set(type, listener),

@@ -14,7 +14,7 @@ import { signalingPath } from '../src/net/signaling.ts';
 const PLACE = /(<meta name="peerloom-signaling" content=")(")/;
 /** The place in the page's own policy (vite.config.ts), which allows sockets to anywhere. */
 const POLICY = /connect-src [^"]*? wss:/;
-/** The place in the service worker's list, as scripts/build/service-worker.ts writes it. */
+/** The place in the service worker's list, as scripts/build/precache.ts writes it. */
 const REVISION = /(url:"index\.html",revision:"[0-9a-f]+)(")/;
 
 export class OtherServers {

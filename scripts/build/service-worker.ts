@@ -2,10 +2,10 @@
  * Writes the web app manifest and `sw.js`: the service worker (src/app/offline/service-worker.ts)
  * behind the list of the app's files. The list says which of them a page needs.
  */
-import { createHash } from 'node:crypto';
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { build, type Plugin, type Rolldown } from 'vite';
+import type { Plugin, Rolldown } from 'vite';
+import { writeServiceWorker } from './precache.ts';
 
 /** The paper of the light theme; the page overrides it with a `theme-color` per colour scheme. */
 const PAPER = '#fbf9f4';
@@ -69,20 +69,6 @@ function chunksOfPage(bundle: Rolldown.OutputBundle): Set<string> {
   return names;
 }
 
-async function workerCode(): Promise<string> {
-  const built = await build({
-    configFile: false,
-    logLevel: 'error',
-    publicDir: false,
-    build: {
-      write: false,
-      rolldownOptions: { input: 'src/app/offline/service-worker.ts', output: { format: 'iife' } },
-    },
-  });
-  if (!('output' in built)) throw new Error('The service worker was not built.');
-  return built.output[0].code;
-}
-
 export function serviceWorker(): Plugin {
   let publicDir = '';
   return {
@@ -105,16 +91,14 @@ export function serviceWorker(): Plugin {
         .map(url => ({ url, bytes: readFileSync(resolve(url in bundle ? dir : publicDir, url)) }))
         // Small files first: most features then work offline before the large readers have arrived.
         .sort((a, b) => a.bytes.length - b.bytes.length);
-      // signaling-server/other-servers.ts finds the page's revision by this spelling.
-      const entries = files.map(({ url, bytes }) => {
-        const revision = url.startsWith('assets/')
-          ? 'null'
-          : `"${createHash('md5').update(bytes).digest('hex')}"`;
-        const language = /\/catalogue-app-([a-z]+)-/.exec(url)?.[1];
-        if (language !== undefined) return `{url:"${url}",revision:null,language:"${language}"}`;
-        return `{url:"${url}",revision:${revision}${ofPage.has(url) || PAGE_ASSETS.test(url) ? '' : ',later:true'}}`;
+      const listed = files.map(file => {
+        const language = /\/catalogue-app-([a-z]+)-/.exec(file.url)?.[1];
+        if (language !== undefined) return { ...file, fields: { language } };
+        return ofPage.has(file.url) || PAGE_ASSETS.test(file.url)
+          ? file
+          : { ...file, fields: { later: true } };
       });
-      writeFileSync(join(dir, 'sw.js'), `const appFiles=[${entries.join(',')}];\n${await workerCode()}`);
+      await writeServiceWorker(join(dir, 'sw.js'), 'src/app/offline/service-worker.ts', listed);
     },
   };
 }

@@ -1,0 +1,131 @@
+/**
+ * What the service workers of the app and the Lab share: a cache of the files that the build lists
+ * (scripts/build/precache.ts). Versions use one cache, with a file's revision in its key. So an update
+ * fetches only what has changed, and the active version stays whole until the new one takes over.
+ */
+
+export interface PrecachedFile {
+  /** Relative to the build's root. */
+  readonly url: string;
+  /** A hash of the content; null if the name contains one. */
+  readonly revision: string | null;
+}
+
+/** The DOM's types, under which pages are checked, lack a service worker's. */
+export interface ExtendableEvent {
+  waitUntil(work: Promise<unknown>): void;
+}
+interface WorkerEvents {
+  install: ExtendableEvent;
+  activate: ExtendableEvent;
+  notificationclick: ExtendableEvent & { readonly notification: Notification };
+  pushsubscriptionchange: ExtendableEvent;
+  push: ExtendableEvent & { readonly data: { json(): unknown } | null };
+  message: ExtendableEvent & MessageEvent<{ readonly type?: string } | null>;
+  fetch: ExtendableEvent & { readonly request: Request; respondWith(response: Promise<Response>): void };
+}
+export const worker = globalThis as unknown as {
+  readonly registration: ServiceWorkerRegistration;
+  readonly clients: {
+    claim(): Promise<void>;
+    matchAll(): Promise<{ url: string; focus(): Promise<unknown>; postMessage(message: unknown): void }[]>;
+    openWindow(url: string): Promise<unknown>;
+  };
+  skipWaiting(): Promise<void>;
+  addEventListener<Type extends keyof WorkerEvents>(
+    type: Type,
+    listener: (event: WorkerEvents[Type]) => void,
+  ): void;
+};
+
+/** Some hosts answer with the page for a file that they do not have. */
+const isFile = ({ url }: PrecachedFile, { ok, headers }: Response): boolean =>
+  ok && (url.endsWith('.html') || headers.get('content-type')?.includes('text/html') !== true);
+
+export class Precache {
+  readonly #cacheName: string;
+  readonly #root: string;
+  readonly #files: ReadonlyMap<string, PrecachedFile>;
+
+  /** `root`: the URL of the build's folder, with its final `/`. `files`: all of this version. */
+  constructor(cacheName: string, root: string, files: readonly PrecachedFile[]) {
+    this.#cacheName = cacheName;
+    this.#root = root;
+    this.#files = new Map(files.map(file => [file.url, file]));
+  }
+
+  /** The path below the root, without the query. Undefined unless it is a GET of something there. */
+  pathOf({ method, url }: Request): string | undefined {
+    const { origin, pathname } = new URL(url);
+    const address = origin + pathname;
+    return method === 'GET' && address.startsWith(this.#root) ? address.slice(this.#root.length) : undefined;
+  }
+
+  fileAt(path: string): PrecachedFile | undefined {
+    return this.#files.get(path);
+  }
+
+  /**
+   * Caches those of `files` that are missing, one at a time, so that the page's own requests never
+   * queue behind them. Rejects at the first that cannot be fetched. `rewrite` gives what is stored.
+   */
+  async add(
+    files: readonly PrecachedFile[],
+    rewrite?: (file: PrecachedFile, answer: Response) => Response | Promise<Response>,
+  ): Promise<void> {
+    const cache = await caches.open(this.#cacheName);
+    const cached = new Set((await cache.keys()).map(({ url }) => url));
+    for (const file of files) {
+      if (cached.has(this.#keyOf(file))) continue;
+      const answer = await this.#download(file, 'low');
+      if (!isFile(file, answer))
+        throw new Error(`${file.url} could not be fetched: ${String(answer.status)}`);
+      await cache.put(this.#keyOf(file), (await rewrite?.(file, answer)) ?? answer);
+    }
+  }
+
+  async dropOtherVersions(): Promise<void> {
+    const cache = await caches.open(this.#cacheName);
+    const current = new Set(Array.from(this.#files.values(), file => this.#keyOf(file)));
+    for (const request of await cache.keys()) if (!current.has(request.url)) await cache.delete(request);
+  }
+
+  /** From the cache, or else from the server. */
+  async serve(file: PrecachedFile, event: ExtendableEvent): Promise<Response> {
+    const [key, cacheName] = [this.#keyOf(file), this.#cacheName];
+    const cached = await caches.match(key, { cacheName }).catch(() => undefined);
+    if (cached !== undefined) return cached;
+    const answer = await this.#download(file, 'auto');
+    // Under a name without a hash the server may have another version by now.
+    if (file.revision === null && isFile(file, answer)) {
+      const copy = answer.clone();
+      event.waitUntil(caches.open(cacheName).then(cache => cache.put(key, copy)));
+    }
+    return answer;
+  }
+
+  /** Spelled as in earlier releases of the app, whose cached files an update reuses. */
+  #keyOf({ url, revision }: PrecachedFile): string {
+    return this.#root + url + (revision === null ? '' : `?__WB_REVISION__=${revision}`);
+  }
+
+  async #download(file: PrecachedFile, priority: RequestPriority): Promise<Response> {
+    const answer = await fetch(this.#root + file.url, {
+      priority,
+      cache: file.revision === null ? 'default' : 'reload',
+    });
+    // Such as a proxy's sign-in, which must not take the file's place in the cache.
+    if (answer.redirected && !this.#isSameFile(file, new URL(answer.url))) return Response.error();
+    // Browsers refuse a redirected response for a navigation, and some hosts redirect index.html.
+    return answer.redirected ? new Response(answer.body, answer) : answer;
+  }
+
+  /** Hosts drop `.html` or `index.html`, or have moved the build to another path. */
+  #isSameFile({ url }: PrecachedFile, { origin, pathname }: URL): boolean {
+    const short = this.#root + url.replace(/(?:index)?\.html$/, '');
+    return (
+      this.#root.startsWith(`${origin}/`) &&
+      (pathname.endsWith(`/${url}`) || [short, `${short}/`].includes(origin + pathname))
+    );
+  }
+}

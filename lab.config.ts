@@ -3,11 +3,12 @@
  * loads anything of the other. Its first pictures are recordings of the real run, made here.
  */
 import { createHash } from 'node:crypto';
-import { readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { build, type InlineConfig, type Plugin } from 'vite';
-import { VitePWA } from 'vite-plugin-pwa';
 import { chunkRetry } from './scripts/build/chunk-retry.ts';
+import { writeServiceWorker } from './scripts/build/precache.ts';
 import { browsers, workers } from './scripts/lab/workers.ts';
 import type { Listing } from './src/lab/story.ts';
 import type { Recording } from './src/experiment/recording.ts';
@@ -78,21 +79,14 @@ const pageBesideEntry: Plugin = {
  * After one visit the browser has all of the Lab, also without a network. A space has a
  * service worker of its own, which knows nothing of the Lab, as this one knows nothing of spaces.
  */
-const keptOffline = (page: string): Plugin[] =>
-  VitePWA({
-    strategies: 'generateSW',
-    filename: 'lab-sw.js',
-    manifest: false,
-    // page/offline.ts registers it, through the page's Trusted Types policy.
-    injectRegister: null,
-    workbox: {
-      inlineWorkboxRuntime: true,
-      cleanupOutdatedCaches: true,
-      sourcemap: false,
-      navigateFallback: null,
-      globPatterns: [page, 'icon.svg', 'assets/lab-*', 'assets/*-latin-*.woff2'],
-    },
-  });
+const keptOffline = (page: string): Plugin => ({
+  name: 'peerloom-lab-service-worker',
+  async writeBundle({ dir = 'dist' }, bundle) {
+    const assets = Object.keys(bundle).filter(url => /^assets\/(?:lab-|.*-latin-.*\.woff2$)/.test(url));
+    const files = [page, 'icon.svg', ...assets].map(url => ({ url, bytes: readFileSync(join(dir, url)) }));
+    await writeServiceWorker(join(dir, 'lab-sw.js'), 'src/lab/page/service-worker.ts', files);
+  },
+});
 
 /** `isAlone`: in a folder of its own, and not beside the app. */
 const configOf = (outDir: string, isAlone: boolean, plugins: readonly Plugin[]): InlineConfig => ({

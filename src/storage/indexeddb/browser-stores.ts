@@ -69,7 +69,8 @@ export const browserStores: readonly BrowserStore[] = [
   // A backup on its way into a space, until the next page has loaded.
   { kind: 'sessionStorage', prefix: 'peerloom carried', scope: 'device' },
   { kind: 'cache', prefix: 'peerloom-carried', scope: 'device' },
-  // The offline copy of the app.
+  // The offline copies of the Lab and the app.
+  { kind: 'cache', prefix: 'peerloom-lab-', scope: 'device' },
   { kind: 'cache', prefix: 'workbox-precache-', scope: 'device' },
   { kind: 'cache', prefix: 'fonts', scope: 'device' },
   { kind: 'cache', prefix: 'peerloom-language', scope: 'device' },

@@ -30,6 +30,7 @@ export const DEPENDANTS = [
     'e2e/writing-together.spec.ts',
   ],
   [/^src\/(?:lab|loom|experiment)\/|^lab\./, 'e2e/lab.spec.ts'],
+  [/\/precache\.ts$|^src\/lab\/page\/(?:offline|service-worker)\.ts$/, 'e2e/lab-offline.spec.ts'],
   [
     /^(?:src|examples)\/coursework\//,
     'src/coursework/check.test.ts',

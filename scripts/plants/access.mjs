@@ -64,7 +64,7 @@ export const rulePlants = [
     'unknown-kind-erased',
     'a newer version’s document is erased blindly',
     'src/space/erasure/tidy.ts',
-    ['!knownKinds.includes(', 'false && ('],
+    ['!erasableKinds.includes(', 'false && ('],
   ),
   plant('ERASE2', 'deleted-files-stay', 'deleted files outlive an erasure', 'src/space/erasure/tidy.ts', [
     'tidyFiles(editor, fileListIdOf(spaceId));',

@@ -7,6 +7,7 @@ import { soon } from '../space/spaces.testing.ts';
 import { TestNetwork } from '../space/testing.ts';
 import { nobleCrypto } from '../sync/crypto.ts';
 import { keyOf } from '../base/values.ts';
+import { knownKinds } from '../base/document-kinds.ts';
 import { openWorkspace } from './index.ts';
 import type { cardFields } from './model/fields.ts';
 import { readReview } from './model/review.ts';
@@ -70,6 +71,22 @@ test(
     ]);
     page.restore();
     expect(page.text.toString()).toBe('Away');
+  },
+);
+
+test.each(knownKinds)(
+  '[ERASE1] history is erased beside a document of the kind %s, which stays as it is',
+  { ...soon, tags: 'rest' },
+  async kind => {
+    const space = await network.open('Ana');
+    const created = (await openWorkspace(space)).create(kind, secret);
+    created.rename('Kept');
+    const before = created.toJSON();
+    expect(await space.locks.eraseHistory('Ana')).toEqual({ ok: true });
+    await space.close();
+    const again = await network.open('Ana');
+    expect((await openWorkspace(again)).open(kind, 'Kept').toJSON()).toEqual(before);
+    expect(await hasSecret(again)).toBe(false);
   },
 );
 

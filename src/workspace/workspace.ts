@@ -5,6 +5,7 @@ import type { OpId } from '../crdt/context.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { Space } from '../space/space.ts';
 import { cleanTitle } from '../base/values.ts';
+import { knownKinds, type DocumentKind } from '../base/document-kinds.ts';
 import { checkKeys, checkOneOf, checkText, checkTexts, comparableTitle, pick } from './arguments.ts';
 import { WorkspaceContext } from './context.ts';
 import { BoardHandle } from './handles/board.ts';
@@ -13,7 +14,7 @@ import { PageHandle } from './handles/page.ts';
 import { PollHandle } from './handles/poll.ts';
 import { SheetHandle } from './handles/sheet.ts';
 import { beginBoard, defaultColumns } from './model/board.ts';
-import { addDocument, knownKinds, type DocumentKind } from './model/catalogue.ts';
+import { addDocument } from './model/catalogue.ts';
 import { addFolder, foldersTree, moveInto, rowsOf } from './model/folders.ts';
 import { beginPoll } from './model/poll.ts';
 import { stable } from './stable.ts';
@@ -25,7 +26,6 @@ export interface DocumentHandles {
   readonly poll: PollHandle;
   readonly bookings: SheetHandle;
 }
-const handles = { page: PageHandle, board: BoardHandle, poll: PollHandle, bookings: SheetHandle };
 
 /** A document in the workspace's list. */
 export interface DocumentEntry {
@@ -48,9 +48,27 @@ export interface CreateOptions {
   readonly offlineSignUp?: boolean;
 }
 
-const optionsByKind: Partial<Record<DocumentKind, readonly string[]>> = {
-  board: ['columns'],
-  bookings: ['offlineSignUp'],
+interface KindEntry<Kind extends DocumentKind> {
+  readonly Handle: new (context: WorkspaceContext, id: DocumentId) => DocumentHandles[Kind];
+  /** The options that `create` takes beside `folder`. */
+  readonly options?: readonly (keyof CreateOptions)[];
+  /** Fills a new document. */
+  readonly begin?: (document: Document, options: Required<CreateOptions>) => void;
+}
+
+const kinds: { readonly [Kind in DocumentKind]: KindEntry<Kind> } = {
+  page: { Handle: PageHandle },
+  board: {
+    Handle: BoardHandle,
+    options: ['columns'],
+    begin: (document, { columns }) => beginBoard(document, columns),
+  },
+  poll: { Handle: PollHandle, begin: document => beginPoll(document, 'votes', []) },
+  bookings: {
+    Handle: SheetHandle,
+    options: ['offlineSignUp'],
+    begin: (document, { offlineSignUp }) => setOfflineSignUp(document, offlineSignUp),
+  },
 };
 
 /** Lists, opens and creates the app's documents in a space. */
@@ -110,7 +128,8 @@ export class Workspace {
   ): DocumentHandles[Kind] {
     checkOneOf('kind', kind, knownKinds);
     checkText('title', title);
-    checkKeys('options', options, ['folder', ...(optionsByKind[kind] ?? [])]);
+    const { options: allowed = [], begin } = kinds[kind];
+    checkKeys('options', options, ['folder', ...allowed]);
     const { folder = [], columns = defaultColumns, offlineSignUp = true } = options;
     checkOneOf('offlineSignUp', offlineSignUp, [true, false]);
     checkTexts('folder', folder);
@@ -118,10 +137,8 @@ export class Workspace {
     const context = this.#context;
     const id = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));
     context.space.edits.run(() => {
-      if (kind === 'board') context.valuesOf(id).transact(document => beginBoard(document, columns));
-      if (kind === 'poll') context.valuesOf(id).transact(document => beginPoll(document, 'votes', []));
-      if (kind === 'bookings')
-        context.valuesOf(id).transact(document => setOfflineSignUp(document, offlineSignUp));
+      if (begin)
+        context.valuesOf(id).transact(document => begin(document, { folder, columns, offlineSignUp }));
       context.catalogue.transact(catalogue => {
         addDocument(catalogue, id, kind, title);
         moveInto(catalogue, id, ensureFolder(catalogue, folder));
@@ -132,7 +149,7 @@ export class Workspace {
 
   #handleOf<Kind extends DocumentKind>(kind: Kind, id: DocumentId): DocumentHandles[Kind] {
     const key = `${kind} ${id}`;
-    if (!this.#handles.has(key)) this.#handles.set(key, new handles[kind](this.#context, id));
+    if (!this.#handles.has(key)) this.#handles.set(key, new kinds[kind].Handle(this.#context, id));
     return this.#handles.get(key) as DocumentHandles[Kind];
   }
 }

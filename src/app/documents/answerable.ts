@@ -1,4 +1,5 @@
 import { catalogueIdOf, isId, type DocumentId } from '../../base/ids.ts';
+import { isAnswerableKind } from '../../base/document-kinds.ts';
 import { ownDocumentsPrefix } from '../../guests/own-documents.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { nobleCrypto } from '../../sync/crypto.ts';
@@ -18,7 +19,7 @@ export function listAnswerable(runtime: SpaceRuntime): void {
     const ids =
       runtime.replica.isReader || locks.isRemoved ? [] : (entries.keys().filter(isId) as DocumentId[]);
     const routes = ids
-      .filter(id => ['poll', 'bookings'].includes(entries.map(id).get('kind') as string))
+      .filter(id => isAnswerableKind(entries.map(id).get('kind')))
       .map(id => documentHref(spaceId, id))
       .join(' ');
     if (routes !== (keptChoice(key) ?? '')) keepChoice(key, routes);

@@ -1,15 +1,13 @@
 /** What each kind of document can do, by the kind's name in kinds.ts. */
+import { knownKinds, type DocumentKind } from '../../base/document-kinds.ts';
 import type { IconName } from '../../ui/all-icons.ts';
 import type { Content, Kind } from './kind.ts';
-import type { DocumentKind } from '../../workspace/model/catalogue.ts';
 import * as all from './kinds.ts';
 import { kindWords } from './kind-words.ts';
 
 export const kinds: Readonly<Record<DocumentKind, Kind>> = all;
 /** In the order of menus. */
-export const documentKinds = (Object.keys(all) as DocumentKind[]).sort(
-  (a, b) => kinds[a].place - kinds[b].place,
-);
+export const documentKinds = knownKinds.toSorted((a, b) => kinds[a].place - kinds[b].place);
 
 export const iconOf = (kind: DocumentKind | 'unknown'): IconName =>
   kind === 'unknown' ? 'unknown' : kinds[kind].icon;

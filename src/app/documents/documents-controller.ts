@@ -5,6 +5,7 @@
  */
 import type { ReactiveControllerHost } from 'lit';
 import { compactionNote, lockNote, newDocumentId, type DocumentId } from '../../base/ids.ts';
+import type { DocumentKind } from '../../base/document-kinds.ts';
 import {
   addDocument,
   placeDocument,
@@ -12,7 +13,6 @@ import {
   restoreDocument,
   type Catalogue,
   type CatalogueEntry,
-  type DocumentKind,
 } from '../../workspace/model/catalogue.ts';
 import { mayManage } from '../session/naming.ts';
 import { isReadable } from './absence.ts';

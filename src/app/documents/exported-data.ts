@@ -5,6 +5,8 @@
  * Votes and bookings belong to devices, and nobody can cast them again for others. They come back as
  * text, on a page beside the poll or the sheet. Tallies belong to nobody, and go on counting.
  */
+import { isKnownKind } from '../../base/document-kinds.ts';
+import { assertNever } from '../../base/assert.ts';
 import { spanInJson } from './dates/json.ts';
 import { listOf, textOf, textsOf, valuesOf, type Values } from './json-values.ts';
 import { literal } from '../../workspace/export/literal.ts';
@@ -62,7 +64,9 @@ export function readExported(all: Values): Exported {
 function readDocument(values: Values): readonly ExportedDocument[] {
   const title = textOf(values.title);
   const named = { id: textOf(values.id), title, folder: textOf(values.folder) };
-  switch (values.kind) {
+  const { kind } = values;
+  if (!isKnownKind(kind)) return [];
+  switch (kind) {
     case 'page':
       return [{ ...named, content: textOf(values.text), flaws: [] }];
     case 'board':
@@ -107,7 +111,7 @@ function readDocument(values: Values): readonly ExportedDocument[] {
       return withPage({ ...named, content, flaws: [] }, 'bookings', booked);
     }
     default:
-      return [];
+      return assertNever(kind);
   }
 }
 

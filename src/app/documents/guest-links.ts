@@ -1,4 +1,5 @@
 /** What other screens need of guest links, without loading their code. */
+import { isGuestLinkKind } from '../../base/document-kinds.ts';
 import { tell } from '../../ui/tell.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
@@ -10,7 +11,7 @@ import { quoted } from '../../ui/quote-words.ts';
 export { guestLinkWords };
 
 export const canHaveGuests = (session: SpaceSession, { kind }: ListedDocument): boolean =>
-  session.guests !== undefined && !session.isReader && ['page', 'poll', 'bookings'].includes(kind);
+  session.guests !== undefined && !session.isReader && isGuestLinkKind(kind);
 
 /** Opens Share with that document's guest link chosen. */
 export const openGuestLink = (host: HTMLElement, document: ListedDocument): void =>

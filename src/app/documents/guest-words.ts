@@ -1,4 +1,5 @@
 /** What a guest link means for each kind of document that can have one. */
+import { isAnswerableKind } from '../../base/document-kinds.ts';
 import type { ListedDocument } from './documents-controller.ts';
 import { t } from '../../ui/messages.ts';
 
@@ -50,5 +51,4 @@ const byKind = {
 };
 /** Its guests' requests wait for a member's device. */
 export const hasRequests = ({ kind }: ListedDocument): boolean => kind === 'bookings';
-export const wordsFor = ({ kind }: ListedDocument) =>
-  byKind[kind === 'poll' || kind === 'bookings' ? kind : 'page'];
+export const wordsFor = ({ kind }: ListedDocument) => byKind[isAnswerableKind(kind) ? kind : 'page'];

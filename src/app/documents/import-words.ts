@@ -1,5 +1,6 @@
 /** What an import says of each kind of document. */
-import type { DocumentKind } from '../../workspace/model/catalogue.ts';
+import type { DocumentKind, ListKind } from '../../base/document-kinds.ts';
+import { assertNever } from '../../base/assert.ts';
 import { t } from '../../ui/messages.ts';
 
 export const importedFrom: Readonly<Record<DocumentKind, (path: string) => string>> = {
@@ -9,22 +10,27 @@ export const importedFrom: Readonly<Record<DocumentKind, (path: string) => strin
   bookings: (path: string) => t('intake.from.bookings', 'bookings, from {path}', { path }),
 };
 
-export function itemsAdded(kind: DocumentKind, count: number): string {
-  if (kind === 'board')
-    return t(
-      'intake.outcome.cards',
-      '{count, plural, one {{count} card added.} other {{count} cards added.}}',
-      { count },
-    );
-  if (kind === 'poll')
-    return t(
-      'intake.outcome.answers',
-      '{count, plural, one {{count} answer added.} other {{count} answers added.}}',
-      { count },
-    );
-  return t(
-    'intake.outcome.lines',
-    '{count, plural, one {{count} line added.} other {{count} lines added.}}',
-    { count },
-  );
+export function itemsAdded(kind: ListKind, count: number): string {
+  switch (kind) {
+    case 'board':
+      return t(
+        'intake.outcome.cards',
+        '{count, plural, one {{count} card added.} other {{count} cards added.}}',
+        { count },
+      );
+    case 'poll':
+      return t(
+        'intake.outcome.answers',
+        '{count, plural, one {{count} answer added.} other {{count} answers added.}}',
+        { count },
+      );
+    case 'bookings':
+      return t(
+        'intake.outcome.lines',
+        '{count, plural, one {{count} line added.} other {{count} lines added.}}',
+        { count },
+      );
+    default:
+      return assertNever(kind);
+  }
 }

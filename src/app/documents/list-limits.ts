@@ -1,8 +1,9 @@
 /** Says what the limits of boards, polls and booking sheets cut from what comes in. */
 import { placesMax } from '../../bookings/booking-sheet.ts';
 import { titleLengthMax } from '../../base/values.ts';
+import type { ListKind } from '../../base/document-kinds.ts';
+import { assertNever } from '../../base/assert.ts';
 import { cardCommentLengthMax } from '../../workspace/model/card-comments.ts';
-import type { DocumentKind } from '../../workspace/model/catalogue.ts';
 import { examples } from './examples.ts';
 import type { BoardContent, Content, IncomingCard } from './incoming.ts';
 import { noteOf, type ListItem } from './list.ts';
@@ -60,13 +61,25 @@ export function cutsOfBoard(columns: BoardContent['columns']): string[] {
 
 /** The items that a document of this kind can hold, and sentences about what it cuts. */
 export function fitItems(
-  kind: DocumentKind,
+  kind: ListKind,
   all: readonly ListItem[],
 ): { items: readonly ListItem[]; cuts: string[] } {
-  if (kind === 'board')
-    return { items: all, cuts: cutsOfBoard(all.map(item => ({ title: item.group, cards: [cardOf(item)] }))) };
-  if (kind === 'poll')
-    return { items: all, cuts: sentence('answers', titleLengthMax, tooLong(all.map(titleOf))) };
+  switch (kind) {
+    case 'board':
+      return {
+        items: all,
+        cuts: cutsOfBoard(all.map(item => ({ title: item.group, cards: [cardOf(item)] }))),
+      };
+    case 'poll':
+      return { items: all, cuts: sentence('answers', titleLengthMax, tooLong(all.map(titleOf))) };
+    case 'bookings':
+      return fitSlots(all);
+    default:
+      return assertNever(kind);
+  }
+}
+
+function fitSlots(all: readonly ListItem[]): ReturnType<typeof fitItems> {
   const items = all.filter(({ places }) => places !== 0);
   const cuts = [
     ...sentence(
@@ -83,7 +96,7 @@ export function fitItems(
 }
 
 /** The same for a file's content. `into`: the kind of the document that takes a list, unless it is new. */
-export function fitContent(content: Content, into: DocumentKind = 'board'): ReturnType<typeof fitItems> {
+export function fitContent(content: Content, into: ListKind = 'board'): ReturnType<typeof fitItems> {
   if (content.kind === 'list') return fitItems(into, content.items);
   return { items: [], cuts: content.kind === 'board' ? cutsOfBoard(content.columns) : [] };
 }

@@ -1,5 +1,5 @@
 /** What a field needs to take a list: loaded with the first. */
-import type { DocumentKind } from '../../workspace/model/catalogue.ts';
+import type { ListKind } from '../../base/document-kinds.ts';
 import { textOfRow, type List } from './list.ts';
 import { readerFor } from './table-readers.ts';
 import type { ParsedRows } from './table-rows.ts';
@@ -14,7 +14,7 @@ export { addAnswerItems, addSlotItems } from './slot-table/writer.ts';
 /** Shows a guessed layout first. Undefined: the person stopped. */
 export async function listOfCells(
   field: HTMLElement,
-  kind: DocumentKind,
+  kind: ListKind,
   table: ParsedRows,
 ): Promise<List | undefined> {
   const { rows } = table;

@@ -2,7 +2,7 @@
  * A field in which people write one card, answer or slot after the other also takes a whole list: a
  * browser would join its lines to one long name.
  */
-import type { DocumentKind } from '../../workspace/model/catalogue.ts';
+import type { ListKind } from '../../base/document-kinds.ts';
 import type { ListItem } from './list.ts';
 import type {} from '../status/remark-controller.ts';
 import { tell } from '../../ui/tell.ts';
@@ -14,7 +14,7 @@ type Lists = Awaited<ReturnType<typeof load>>;
 /** For pasting and dropping. `add`: adds the items of a list, and may add to the remarks; one line is no list. */
 export const takesLists =
   (
-    kind: DocumentKind,
+    kind: ListKind,
     add: (items: readonly ListItem[], lists: Lists, remarks: string[]) => Promise<void> | void,
   ) =>
   (event: ClipboardEvent | DragEvent): void => {

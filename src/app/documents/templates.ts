@@ -2,9 +2,9 @@
 import type { DocumentId } from '../../base/ids.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { addCard, beginBoard, readBoard } from '../../workspace/model/board.ts';
-import type { DocumentKind } from '../../workspace/model/catalogue.ts';
 import { beginPoll, setSeveral, addAnswer } from '../../workspace/model/poll.ts';
 import { spanText, viewerZone } from '../../base/time-span.ts';
+import type { DocumentKind } from '../../base/document-kinds.ts';
 import { words } from './template-words.ts';
 import { dateOf } from '../../ui/format.ts';
 

@@ -5,12 +5,7 @@
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { FromFile } from '../clipboard/formatted.ts';
-import {
-  addDocument,
-  readCatalogue,
-  removeDocument,
-  type DocumentKind,
-} from '../../workspace/model/catalogue.ts';
+import { addDocument, readCatalogue, removeDocument } from '../../workspace/model/catalogue.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { addFolder, foldersTree, moveInto, rowsOf } from '../../workspace/model/folders.ts';
@@ -20,6 +15,7 @@ import type { Layout, Rows } from '../documents/table-layout.ts';
 import type { TablePreview, TableReader } from '../documents/table-reader.ts';
 import { readerFor } from '../documents/table-readers.ts';
 import { keyOf, titleLengthMax } from '../../base/values.ts';
+import type { DocumentKind, ListKind } from '../../base/document-kinds.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import { ImageShelf } from '../images/image-shelf.ts';
 import { linesOf } from '../images/shelved.ts';
@@ -52,7 +48,7 @@ import { listWords } from '../documents/list-words.ts';
 /** An open document that takes lists. */
 export interface OpenList {
   readonly documentId: DocumentId;
-  readonly kind: DocumentKind;
+  readonly kind: ListKind;
 }
 
 export interface ImportedDocument {

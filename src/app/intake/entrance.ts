@@ -6,6 +6,7 @@
  * Office files and files that cannot be imported, which are attached there. A card attaches every file.
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
+import { isListKind } from '../../base/document-kinds.ts';
 import { preload } from '../chunks.ts';
 import { documentKinds } from '../documents/by-kind.ts';
 import { extensionOf } from '../documents/file-names.ts';
@@ -29,7 +30,7 @@ declare global {
 
 /** Documents that take lists. */
 const listed = documentKinds
-  .filter(kind => kind !== 'page')
+  .filter(isListKind)
   .map(kind => `ws-${kind}`)
   .join();
 

@@ -1,5 +1,6 @@
 /** What is said while files come in, and afterwards. */
 import { assertNever } from '../../base/assert.ts';
+import { isListKind } from '../../base/document-kinds.ts';
 import type { Outcome } from './delivery.ts';
 import type { Flaw, NamedPart, Reason, SkippedPart } from '../documents/incoming.ts';
 import { t } from '../../ui/messages.ts';
@@ -52,7 +53,9 @@ export function outcomeSentence({ became, leftOut, attached = [], restored, end,
   const added = became.filter(one => one.added !== undefined);
   const made = became.length - added.length;
   const [only] = became;
-  const said = added.map(({ added: count = 0, kind }) => itemsAdded(kind, count));
+  const said = added.flatMap(({ added: count = 0, kind }) =>
+    isListKind(kind) ? itemsAdded(kind, count) : [],
+  );
   if (made === 1 && only !== undefined && added.length === 0)
     said.push(t('intake.outcome.one', '“{title}” is here.', { title: only.title }));
   else if (made > 0)

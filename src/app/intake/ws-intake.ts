@@ -5,6 +5,7 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { assertNever } from '../../base/assert.ts';
+import { isListKind } from '../../base/document-kinds.ts';
 import { takenSentence } from '../settings/words.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
@@ -124,8 +125,7 @@ export class WsIntake extends LitElement {
   /** What is shown takes lists. */
   #openList({ isOnDocument }: BroughtFiles): OpenList | undefined {
     const { current } = this.view ?? {};
-    if (!isOnDocument || current === undefined || current.kind === 'page' || current.kind === 'unknown')
-      return undefined;
+    if (!isOnDocument || current === undefined || !isListKind(current.kind)) return undefined;
     return { documentId: current.documentId, kind: current.kind };
   }
 

@@ -4,7 +4,8 @@
  * nothing until then. While nobody searches, it only notes which documents changed.
  */
 import type { DocumentId } from '../../base/ids.ts';
-import type { CatalogueEntry, DocumentKind } from '../../workspace/model/catalogue.ts';
+import type { DocumentKind } from '../../base/document-kinds.ts';
+import type { CatalogueEntry } from '../../workspace/model/catalogue.ts';
 import type { Content } from '../documents/kind.ts';
 import { documentKinds, kinds } from '../documents/by-kind.ts';
 import { scriptUrl } from '../../ui/trusted.ts';

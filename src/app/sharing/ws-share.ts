@@ -5,6 +5,7 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
+import type { GuestLinkKind } from '../../base/document-kinds.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { showModal } from '../../ui/back.ts';
 import { base } from '../../ui/base.styles.ts';
@@ -25,7 +26,6 @@ import { styles } from './ws-share.styles.ts';
 const copiedMs = 2500;
 
 type Audience = 'guests' | 'members';
-type SharedKind = keyof typeof words.document;
 
 @customElement('ws-share')
 export class WsShare extends LitElement {
@@ -259,7 +259,7 @@ export class WsShare extends LitElement {
   }
 
   #guestsCard(document: ListedDocument): TemplateResult {
-    const kind = document.kind as SharedKind;
+    const kind = document.kind as GuestLinkKind;
     const title = document.documentId === this.#shown?.documentId ? words.document[kind] : document.shown;
     const isChosen = this.#audience === 'guests';
     const summary =

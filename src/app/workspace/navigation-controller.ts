@@ -3,7 +3,7 @@
  * On a phone, navigating closes the list in which the target was chosen.
  */
 import type { DocumentId } from '../../base/ids.ts';
-import type { DocumentKind } from '../../workspace/model/catalogue.ts';
+import type { DocumentKind } from '../../base/document-kinds.ts';
 import type { Template } from '../documents/templates.ts';
 import type { DocumentsController } from '../documents/documents-controller.ts';
 import type { PanelsController } from './panels-controller.ts';

@@ -1,5 +1,6 @@
 /** From the inbox into a poll or sheet: which answers count, in which order, and the ballots and wishes that follow. */
 import type { DocumentId } from '../../base/ids.ts';
+import type { AnswerableKind } from '../../base/document-kinds.ts';
 import type { Decisions } from '../../bookings/booking-sheet.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { SignedAnswer } from '../sealed-answer.ts';
@@ -12,7 +13,7 @@ import { keptWishFinder, sheetTitleRecorder, wishReconciler, type NewWish } from
 
 /** A document that guests can answer. */
 export interface Answerable {
-  readonly kind: 'poll' | 'bookings';
+  readonly kind: AnswerableKind;
   readonly documentId: DocumentId;
   readonly document: Document;
   readonly transact: (edit: () => unknown) => void;
@@ -57,9 +58,11 @@ export function storeAnswers(target: Answerable, mailboxes: LinkMailboxes, earli
   const isDue = dueFilter(target, mailboxes);
   const viewAt = (sequence = 0): View | undefined =>
     published !== undefined && sequence >= published.sequence ? published : earlier;
-  const recordTitles =
-    kind === 'poll' ? pollTitleRecorder(document, viewAt) : sheetTitleRecorder(document, documentId, viewAt);
-  const keptOf = kind === 'poll' ? () => [] : keptWishFinder(document, documentId, decisions);
+  const recordTitles = {
+    poll: () => pollTitleRecorder(document, viewAt),
+    bookings: () => sheetTitleRecorder(document, documentId, viewAt),
+  }[kind]();
+  const keptOf = kind === 'bookings' ? keptWishFinder(document, documentId, decisions) : () => [];
   // The earliest request for a place is decided first, so the times follow the host's order (GUEST15).
   const line = queue.inOrder(answers.filter(isDue));
   const firstMs = 1 + Math.max(nowMs, readGuests(document).at(-1)?.receivedMs ?? 0);

@@ -6,6 +6,7 @@
 import { assert } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
 import { catalogueIdOf, decisionRecordIdOf, type DeviceId, type DocumentId } from '../../base/ids.ts';
+import { isAnswerableKind, type AnswerableKind } from '../../base/document-kinds.ts';
 import type { Decisions } from '../../bookings/booking-sheet.ts';
 import { hasGuestsKey } from '../../bookings/places-alike.ts';
 import { covers } from '../../clocks/vector-clock.ts';
@@ -468,9 +469,9 @@ export class GuestService implements Service {
   }
 
   /** Undefined if guests cannot answer it. */
-  #kindOf(documentId: DocumentId): 'poll' | 'bookings' | undefined {
+  #kindOf(documentId: DocumentId): AnswerableKind | undefined {
     const kind = this.#catalogue.document.map('documents').map(documentId).get('kind');
-    return kind === 'poll' || kind === 'bookings' ? kind : undefined;
+    return isAnswerableKind(kind) ? kind : undefined;
   }
 
   #answerable(documentId: DocumentId): Answerable | undefined {

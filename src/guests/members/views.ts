@@ -4,6 +4,8 @@ import type { Decisions } from '../../bookings/booking-sheet.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Curves } from '../../sync/locks/curves.ts';
 import { cleanTitle } from '../../base/values.ts';
+import { isAnswerableKind } from '../../base/document-kinds.ts';
+import { assertNever } from '../../base/assert.ts';
 import type { Directory } from '../../workspace/model/people.ts';
 import { derive, subjectOf, type LinkKeys } from '../keys.ts';
 import { guestLimits } from '../limits.ts';
@@ -76,8 +78,15 @@ function show(
   guests: readonly Guest[],
 ): Iterable<Shown> | Unfit {
   const kind = catalogue.map('documents').map(link.documentId).get('kind');
-  if (kind === 'poll') return showPoll(document, link, guests, directory, published);
-  if (kind === 'bookings') return showSheet(document, link, guests, directory, decisions, nowMs);
+  if (isAnswerableKind(kind))
+    switch (kind) {
+      case 'poll':
+        return showPoll(document, link, guests, directory, published);
+      case 'bookings':
+        return showSheet(document, link, guests, directory, decisions, nowMs);
+      default:
+        return assertNever(kind);
+    }
   if (page === undefined) return 'kind';
   if (JSON.stringify(page).length > guestLimits.pageLength) return 'too-large';
   return [{ content: { kind: 'page', nodes: page.nodes, atMs: page.atMs }, receiptOf: () => ({}) }];

@@ -1,5 +1,6 @@
 /** For an erasure: ends guest links, and deletes what guests have taken back (GUEST12). */
 import { isGuestId, isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
+import { isAnswerableKind } from '../../base/document-kinds.ts';
 import { deleteSecrets, guestLinksMap, readGuestLinks } from '../../guests/members/links.ts';
 import { deleteSuperseded, profileOf, readGuest } from '../../guests/members/records.ts';
 import type { Editor } from './tidy.ts';
@@ -11,9 +12,7 @@ export function tidyGuests(editor: Editor, catalogueId: DocumentId): void {
   // Members can enter guests in a document that has never had a link.
   const answerable = entries
     .keys()
-    .filter(
-      id => isId(id) && ['poll', 'bookings'].includes(entries.map(id).get('kind') as string),
-    ) as DocumentId[];
+    .filter(id => isId(id) && isAnswerableKind(entries.map(id).get('kind'))) as DocumentId[];
   for (const id of new Set([...links.map(({ documentId }) => documentId), ...answerable]))
     for (const map of ['guests', 'names', 'wishes', 'waiting'])
       for (const key of editor.documents.document(id).map(map).keys()) tidyGuestEntry(editor, id, map, key);

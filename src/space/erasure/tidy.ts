@@ -4,6 +4,7 @@
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { catalogueIdOf, firstPageIdOf, isId, type DocumentId, type SpaceId } from '../../base/ids.ts';
+import { knownKinds } from '../../base/document-kinds.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -19,7 +20,8 @@ import { fileListIdOf } from '../files/list-id.ts';
 import { contentsOf, isSame, treesOf } from './contents.ts';
 import { tidyGuests } from './tidy-guests.ts';
 
-const knownKinds: readonly unknown[] = ['page', 'board', 'poll', 'bookings', 'lock', undefined];
+/** `lock`: a note for older versions. The first page has no stored kind. */
+const erasableKinds: readonly unknown[] = [...knownKinds, 'lock', undefined];
 /** Without these, a card that has moved to another board could be there twice, and a seat be used again. */
 const keptInTrash = new Set(['movedTo', 'wasMoved', 'isPool', 'pool', 'seat']);
 /** In place of the time of a file's deletion. */
@@ -38,7 +40,7 @@ export const noteHashesOf = (document: Document): Set<Value> =>
 
 export function hasUnknownKind(catalogue: Document): boolean {
   const entries = catalogue.map('documents');
-  return entries.keys().some(id => !knownKinds.includes(entries.map(id).get('kind')));
+  return entries.keys().some(id => !erasableKinds.includes(entries.map(id).get('kind')));
 }
 
 export interface Editor {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';
+import { knownKinds } from '../../base/document-kinds.ts';
 import { addBookable, addWish, readBookables } from '../../bookings/booking-sheet.ts';
 import { opKey } from '../../crdt/context.ts';
 import { markRemoved, readGuest } from '../../guests/members/records.ts';
@@ -8,13 +9,7 @@ import { fileListIdOf } from '../../space/files/list-id.ts';
 import { bytesRead, reopen } from '../../space/history/scene.testing.ts';
 import { LogReader } from '../../space/reading/log-reader.ts';
 import { addCard, addColumn, boardTree } from '../model/board.ts';
-import {
-  addDocument,
-  knownKinds,
-  placeDocument,
-  removeDocument,
-  renameDocument,
-} from '../model/catalogue.ts';
+import { addDocument, placeDocument, removeDocument, renameDocument } from '../model/catalogue.ts';
 import { Note } from '../model/notes.ts';
 import { addAnswer, ballotOf } from '../model/poll.ts';
 import { idOf, inClass, sessionOf, type Class } from './class.testing.ts';

@@ -1,5 +1,6 @@
 /** Which edits in the log are a person's own doing (WHO3). docs/protocols/app-documents.md has the paths. */
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
+import type { DocumentKind } from '../../base/document-kinds.ts';
 import { sheetTree } from '../../bookings/booking-sheet.ts';
 import { isAutomatic } from '../../replica/documents/automatic-edits.ts';
 import type { Replica } from '../../replica/replica.ts';
@@ -43,12 +44,29 @@ export type Irreversible =
   | 'added-file'
   | 'file';
 
+interface KindKeys {
+  /** The top-level keys that people edit. Edits under any other key are neither listed nor undone. */
+  readonly content: readonly string[];
+  /** The tree whose nodes people vote for or book. */
+  readonly choices?: string;
+}
+
+const keysByKind: Readonly<Record<DocumentKind, KindKeys>> = {
+  page: { content: ['comments', 'versions'] },
+  board: { content: [boardTree, 'tags', 'people', cardCommentsMap] },
+  poll: { content: [pollTree, 'by', 'several', 'description', 'closed', 'winner'], choices: pollTree },
+  bookings: {
+    content: [sheetTree, 'limit', 'offlineSignUp', 'question', 'signUpClosed'],
+    choices: sheetTree,
+  },
+};
+
+export const isChoiceTree = (name: string): boolean =>
+  Object.values(keysByKind).some(({ choices }) => choices === name);
+
 const contentKeys = new Set([
   ...['name', 'order', foldersTree],
-  ...['comments', 'versions'],
-  ...[boardTree, 'tags', 'people', cardCommentsMap],
-  ...[pollTree, 'by', 'several', 'description', 'closed', 'winner'],
-  ...[sheetTree, 'limit', 'offlineSignUp', 'question', 'signUpClosed'],
+  ...Object.values(keysByKind).flatMap(({ content }) => content),
 ]);
 const entryFields = new Set(['kind', 'title', 'folder', 'removed', 'purged']);
 

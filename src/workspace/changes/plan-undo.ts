@@ -1,7 +1,6 @@
 /** Turns the replays of a person's edits into the ordinary edits that undo them, and a list of what stays (WHO5 to WHO8). */
 import type { DocumentId } from '../../base/ids.ts';
 import { cleanTitle } from '../../base/values.ts';
-import { sheetTree } from '../../bookings/booking-sheet.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { DocumentList } from '../../crdt/document/handles/list.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
@@ -18,10 +17,9 @@ import { removeDocument, restoreDocument } from '../model/catalogue.ts';
 import { nodeOf } from '../model/edits.ts';
 import { noteIdOf } from '../model/notes.ts';
 import type { PersonRef } from '../model/people.ts';
-import { pollTree } from '../model/poll.ts';
 import { MovedCards } from './moved-cards.ts';
 import { Origins } from './origins.ts';
-import type { Irreversible } from './personal-edits.ts';
+import { isChoiceTree, type Irreversible } from './personal-edits.ts';
 import { LogReplay, type ReplayedValue } from './replay-log.ts';
 import { SpaceLayout, type Subject } from './space-layout.ts';
 import type { TextReplay, TextUndoing } from './text-replay.ts';
@@ -119,7 +117,7 @@ class Planner {
   #planTree(documentId: DocumentId, name: string, replay: TreeReplay): TreePlan {
     return new TreePlan(replay, this.#replica.document(documentId).tree(name), {
       by: this.#by,
-      hasChoices: name === pollTree || name === sheetTree,
+      hasChoices: isChoiceTree(name),
       noteUsedAt: node =>
         name === boardTree ? (this.#replay.usedAt.get(noteIdOf(documentId, node)) ?? -1) : -1,
       isElsewhere: id => this.#movedCards.isElsewhere({ documentId, id }),

@@ -6,6 +6,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
+import { knownKinds } from '../../base/document-kinds.ts';
 import { addBookable, readBookables, sheetTree } from '../../bookings/booking-sheet.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
 import type { VirtualDevice } from '../../sim/year/device.ts';
@@ -13,7 +14,6 @@ import { reopen } from '../../space/history/scene.testing.ts';
 import { addCard, addColumn, boardTree, changeTags, readBoard } from '../model/board.ts';
 import {
   addDocument,
-  knownKinds,
   placeDocument,
   readCatalogue,
   removeDocument,

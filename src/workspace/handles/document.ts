@@ -3,6 +3,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
+import type { DocumentKind } from '../../base/document-kinds.ts';
 import { checkText, WorkspaceError } from '../arguments.ts';
 import type { WorkspaceContext } from '../context.ts';
 import {
@@ -13,13 +14,7 @@ import {
   type Notice,
   type Party,
 } from '../model/agreed.ts';
-import {
-  removeDocument,
-  renameDocument,
-  restoreDocument,
-  type CatalogueEntry,
-  type DocumentKind,
-} from '../model/catalogue.ts';
+import { removeDocument, renameDocument, restoreDocument, type CatalogueEntry } from '../model/catalogue.ts';
 import { trashNode } from '../model/edits.ts';
 import { isNoteOf } from '../model/note-ids.ts';
 import type { Target } from '../model/review.ts';

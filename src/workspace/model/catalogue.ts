@@ -16,10 +16,7 @@ import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { Value } from '../../crdt/value.ts';
 import { cleanTitle } from '../../base/values.ts';
-
-export const knownKinds = ['page', 'board', 'poll', 'bookings'] as const;
-/** The kinds of document that this version knows. */
-export type DocumentKind = (typeof knownKinds)[number];
+import { isKnownKind, type DocumentKind } from '../../base/document-kinds.ts';
 
 export interface CatalogueEntry {
   readonly documentId: DocumentId;
@@ -52,7 +49,7 @@ export interface Catalogue {
 }
 
 export function kindOf(value: Value | undefined): CatalogueEntry['kind'] {
-  return knownKinds.find(kind => kind === value) ?? 'unknown';
+  return isKnownKind(value) ? value : 'unknown';
 }
 
 /** An entry as it was read, and the list that it is in. */

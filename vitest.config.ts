@@ -44,7 +44,11 @@ const COUNTING = [
 ];
 
 /** Browser tests share a page (src/app/testing/reset-page.ts). These need modules that no other file has used. */
-const OWN_PAGE = ['src/app/editor/composition-on-android.test.ts', 'src/ui/keys-first.test.ts'];
+const OWN_PAGE = [
+  'src/app/documents/bookings/slot-details.test.ts',
+  'src/app/editor/composition-on-android.test.ts',
+  'src/ui/keys-first.test.ts',
+];
 
 const SIMULATION = ['src/sim/**/*.test.ts', 'scripts/sim/*.test.mjs'];
 const PLANTS = ['scripts/plants/*.test.mjs'];

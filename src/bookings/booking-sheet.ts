@@ -17,6 +17,7 @@ import type { Value } from '../crdt/value.ts';
 import type { WishState } from '../replica/group/client.ts';
 import { byTime, decodeSpan, encodeSpan, type Dated, groupDuplicates } from '../base/time-span.ts';
 import { cleanTitle, keyOf } from '../base/values.ts';
+import { pickSlotValues, readSlotValues, type OrSlotValueKey, type SlotValues } from './slot-values.ts';
 
 /** Places of one thing: a hall's seats. What is drawn as a button each must stay drawable. */
 export const placesMax = 400;
@@ -25,7 +26,7 @@ export const placesMax = 400;
 export const bookableKinds = ['slot', 'seats', 'tickets'] as const;
 export type BookableKind = (typeof bookableKinds)[number];
 
-export interface Bookable {
+export interface Bookable extends SlotValues {
   readonly id: OpId;
   readonly key: string;
   readonly title: string;
@@ -189,6 +190,7 @@ function readBookable(document: Document, documentId: DocumentId, id: OpId): Boo
   const when = decodeSpan(tree.get(id, 'when'), title);
   const [pool, place] = [tree.get(id, 'pool'), tree.get(id, 'seat')];
   return {
+    ...readSlotValues(name => tree.get(id, name)),
     ...(when && { when }),
     ...(typeof pool === 'string' && {
       pool: { key: pool, resource: resourceOf(documentId, pool), place: placesOf(place) },
@@ -306,12 +308,24 @@ export function profileOf(value: Value | undefined): readonly [who: string, colo
 
 export function addBookable(
   document: Document,
-  { title, kind, places, when }: Pick<Bookable, 'title' | 'kind' | 'places' | 'when'>,
+  {
+    title,
+    kind,
+    places,
+    when,
+    ...rest
+  }: Pick<Bookable, OrSlotValueKey<'title' | 'kind' | 'places' | 'when'>>,
 ): OpId {
   const tree = nodes(document);
   return tree.create(
     { parent: 'root', index: tree.countIn('root') },
-    { title: cleanTitle(title), kind, places: placesOf(places), ...(when && { when: encodeSpan(when) }) },
+    {
+      title: cleanTitle(title),
+      kind,
+      places: placesOf(places),
+      ...(when && { when: encodeSpan(when) }),
+      ...pickSlotValues(rest),
+    },
   );
 }
 

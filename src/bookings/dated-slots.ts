@@ -13,6 +13,7 @@ import type { Document } from '../crdt/document/document.ts';
 import { datedTitle, encodeSpan, spanText, type Dated } from '../base/time-span.ts';
 import { cleanTitle, keyOf } from '../base/values.ts';
 import { addBookable, placesMax, sheetTree } from './booking-sheet.ts';
+import { pickSlotValues, type SlotValues } from './slot-values.ts';
 
 /** Series leave this many resources to pools, single slots and tickets. */
 const resourcesReserved = 256;
@@ -40,20 +41,26 @@ function chunks<T>(all: readonly T[], size: number): T[][] {
   return Array.from({ length: Math.ceil(all.length / size) }, (_, n) => all.slice(n * size, (n + 1) * size));
 }
 
+/** A slot to add: its time and name, and its descriptive fields. */
+export interface DatedSlot extends Dated {
+  readonly values?: SlotValues;
+}
+
 /** The transactions that add the slots, to be run in order. */
 export function slotEdits(
-  slots: readonly Dated[],
+  slots: readonly DatedSlot[],
   places: number,
   isPooled: boolean,
 ): ((document: Document) => void)[] {
   if (isPooled) return chunks(slots, placesMax).flatMap(poolEdits);
   const kind = places > 1 ? 'tickets' : 'slot';
   return chunks(slots, slotsPerEdit).map(some => document => {
-    for (const when of some) addBookable(document, { title: datedTitle(when), kind, places, when });
+    for (const { values, ...when } of some)
+      addBookable(document, { ...values, title: datedTitle(when), kind, places, when });
   });
 }
 
-function poolEdits(slots: readonly Dated[]): ((document: Document) => void)[] {
+function poolEdits(slots: readonly DatedSlot[]): ((document: Document) => void)[] {
   const [first] = slots;
   if (first === undefined) return [];
   const title = `Times in order: 1 is ${spanText(first)}, ${String(slots.length)} is ${datedTitle(slots.at(-1) ?? first)}`;
@@ -64,7 +71,7 @@ function poolEdits(slots: readonly Dated[]): ((document: Document) => void)[] {
       pool = addBookable(document, { title, kind: 'seats', places: slots.length });
       tree.set(pool, 'isPool', true);
     }
-    for (const [at, when] of some.entries())
+    for (const [at, { values = {}, ...when }] of some.entries())
       tree.create(
         { parent: pool, index: tree.countIn(pool) },
         {
@@ -72,6 +79,7 @@ function poolEdits(slots: readonly Dated[]): ((document: Document) => void)[] {
           when: encodeSpan(when),
           pool: keyOf(pool),
           seat: n * slotsPerEdit + at + 1,
+          ...pickSlotValues(values),
         },
       );
   });

@@ -12,6 +12,7 @@ import { listOf, textOf, textsOf, valuesOf, type Values } from './json-values.ts
 import { literal } from '../../workspace/export/literal.ts';
 import { readCardValues } from '../../workspace/model/card-values.ts';
 import type { Content, Flaw, IncomingCard, Seat } from './incoming.ts';
+import { pickSlotValues } from '../../bookings/slot-values.ts';
 
 /** Of the format that this version writes. */
 const versionMax = 1;
@@ -142,7 +143,13 @@ function boardIn(values: Values): ExportedDocument['content'] {
 
 function seatIn({ title, kind, places, ...rest }: Values): Seat {
   const known = kind === 'seats' || kind === 'tickets' ? kind : 'slot';
-  return { title: textOf(title), kind: known, places: Math.max(1, countIn(places)), ...spanInJson(rest) };
+  return {
+    title: textOf(title),
+    kind: known,
+    places: Math.max(1, countIn(places)),
+    ...spanInJson(rest),
+    ...pickSlotValues(rest),
+  };
 }
 
 type Names = readonly (readonly [title: string, names: readonly string[]])[];

@@ -1,5 +1,12 @@
 /** The labels of workspace/model/fields.ts, for screens and paper. Exports keep the English. */
 import { t } from '../../ui/messages.ts';
+import type { answerFields, cardFields, slotFields } from '../../workspace/model/fields.ts';
+
+type Label =
+  | keyof (typeof cardFields & typeof answerFields & typeof slotFields)
+  | 'Answer'
+  | 'Votes'
+  | 'Can come';
 
 const label: Readonly<Record<string, string>> = {
   Note: t('fields.label.note', 'Note'),
@@ -21,7 +28,7 @@ const label: Readonly<Record<string, string>> = {
   Answer: t('fields.label.answer', 'Answer'),
   Votes: t('fields.label.votes', 'Votes'),
   'Can come': t('fields.label.canCome', 'Can come'),
-};
+} satisfies Record<Label, string>;
 
 export const fieldWords = {
   label: (english: string): string => label[english] ?? english,

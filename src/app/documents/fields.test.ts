@@ -27,6 +27,7 @@ import * as bookings from './bookings/content.ts';
 import { editingOf } from './editing.ts';
 import type { Content } from './kind.ts';
 import * as poll from './poll/content.ts';
+import { mapSlotValues } from '../../bookings/slot-values.ts';
 
 const id = 'b0'.repeat(16) as DocumentId;
 const directory = new Directory();
@@ -107,6 +108,10 @@ const samples: Record<string, Sample> = {
   No: replied('no'),
   Counted: [/-1/, (document, node) => [document.root.set('by', 'tally'), count(keyOf(node), -1)(document)]],
   Chosen: [/chosen/i, (document, node, bo) => chooseWinner(selfOf(bo), keyOf(node), directory)(document)],
+  ...mapSlotValues('label', ({ key }): Sample => [
+    /jetty/,
+    (document, node) => setValue({ tree: bookings.items.tree, id: node }, key, 'jetty')(document),
+  ]),
   Places: [/37/, () => undefined],
   'Booked by': [
     /Boris/,
@@ -157,6 +162,7 @@ const rivals: Record<string, (node: OpId) => readonly [Value, Value]> = {
   archived: () => [true, false],
   when: () => [encodeSpan(at(2)), encodeSpan(at(3))],
   places: () => [40, 50],
+  ...mapSlotValues('key', () => () => ['Jetty', 'Shed'] as const),
   limit: () => [1, 2],
   description: () => ['Indoors', 'Outdoors'],
   winner: node => [keyOf(node), ''],

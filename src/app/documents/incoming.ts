@@ -4,6 +4,7 @@ import type { Dated } from '../../base/time-span.ts';
 import type { CardValues } from '../../workspace/model/card-values.ts';
 import type { ListItem } from './list.ts';
 import type { ParsedRows } from './table-rows.ts';
+import type { SlotValues } from '../../bookings/slot-values.ts';
 
 /** A picture in the text, which gets its address once it is stored. */
 export interface PictureInText {
@@ -33,7 +34,7 @@ export interface Brought {
   readonly file: Blob | undefined;
 }
 
-export interface Seat {
+export interface Seat extends SlotValues {
   readonly title: string;
   readonly kind: 'slot' | 'seats' | 'tickets';
   readonly places: number;

@@ -8,6 +8,7 @@ import { withoutMarkers } from './list-markers.ts';
 import { cleanText } from './markdown-files.ts';
 import { guessLayout, isKnown, isValue } from './table-layout.ts';
 import { parseRows, type ParsedRows } from './table-rows.ts';
+import type { SlotValues } from '../../bookings/slot-values.ts';
 
 /** A longer table in a file is refused. */
 export const rowsMax = 10_000;
@@ -27,6 +28,8 @@ export interface ListItem {
   readonly placesName?: string;
   /** Of a slot or an answer. The title has it too. */
   readonly when?: Dated;
+  /** The descriptive fields of a slot. */
+  readonly slot?: SlotValues;
   /** What a card has fields for, and the indexes in `rest` of the cells that its note then need not repeat. */
   readonly card?: { readonly values: CardValues; readonly covered: readonly number[] };
 }

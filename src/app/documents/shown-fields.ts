@@ -3,8 +3,9 @@ import type { Fields } from '../../workspace/model/fields.ts';
 import { fieldWords } from './field-words.ts';
 import { wholeListOf } from '../../ui/format.ts';
 import { nameOf } from '../../ui/names.ts';
+import { cardValues } from '../../workspace/model/card-values.ts';
 
-const flags = new Set(['Done', 'Archived', 'Chosen']);
+const flags = new Set(['Chosen', ...cardValues.flatMap(({ type, label }) => (type === 'flag' ? label : []))]);
 const nameLists = new Set(['People', 'Yes', 'If need be', 'No', 'Booked by', 'Requested by', 'Waiting list']);
 
 /** `label`: the field's English one. */

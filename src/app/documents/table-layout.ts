@@ -1,11 +1,12 @@
 /** Guesses which row of a table is its header, which rows are no items, and what each column means. */
 import { mapCardValues } from '../../workspace/model/card-values.ts';
 import { slotRoleOfName } from './slot-table/column-names.ts';
+import type { OrSlotValueKey } from '../../bookings/slot-values.ts';
 
 export type Rows = readonly (readonly string[])[];
 
 /** `field`: a line of the note, with the column's name. `skip`: left out. */
-export type Role = keyof typeof names | 'date' | 'start' | 'end' | 'field' | 'skip';
+export type Role = OrSlotValueKey<keyof typeof names | 'date' | 'start' | 'end' | 'field' | 'skip'>;
 
 export interface Layout {
   /** The index of the header row, or -1. The rows above it are the table's title. */

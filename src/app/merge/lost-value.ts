@@ -2,7 +2,7 @@
 import type { Value } from '../../crdt/value.ts';
 import { cleanTitle } from '../../base/values.ts';
 import { nodeOf, setValue, valueOf } from '../../workspace/model/edits.ts';
-import { registerFields } from '../../workspace/model/fields.ts';
+import { registerFields, type RegisterKey } from '../../workspace/model/fields.ts';
 import { pollTree } from '../../workspace/model/poll.ts';
 import type { ReviewEntry } from '../../workspace/model/review.ts';
 import type { Editing } from '../documents/editing.ts';
@@ -44,7 +44,7 @@ export function lostValueOf(
       : [textOf(value), textOf(present)];
   if (lost === now) return undefined;
   return {
-    field: key,
+    field: key as RegisterKey,
     lost,
     now,
     /** The group never lowers a number of places. */

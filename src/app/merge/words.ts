@@ -87,8 +87,14 @@ export const words = {
         '{isOwn, select, true {You wrote this in a table while someone else deleted its row or column. Restore brings that back too.} other {{name} wrote this in a table while someone else deleted its row or column. Restore brings that back too.}}',
         { isOwn, name },
       ),
-    /** `field`: a key of `registerFields`. */
-    value: (isOwn: boolean, name: string, field: string, title: string, now: string): string =>
+    /** `field`: a `RegisterKey`. Each needs a case in the message, or it is called the chosen answer. */
+    value: (
+      isOwn: boolean,
+      name: string,
+      field: 'due' | 'done' | 'archived' | 'when' | 'places' | 'limit' | 'description' | 'winner' | '',
+      title: string,
+      now: string,
+    ): string =>
       t(
         'merge.entries.value',
         '{isOwn, select, true {You} other {{name}}} set the {field, select, due {due date} done {done mark} archived {archive mark} when {name or time} places {number of places} limit {limit per person} description {description} other {chosen answer}} of “{title}” to this while someone else changed it too. It is now “{now}”.',

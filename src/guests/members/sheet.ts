@@ -38,6 +38,12 @@ import { formerTitleIn, itemIdsOf, itemOf, type ViewLookup } from './items.ts';
 import { copyName, plainName, profileOf, readGuest, type Guest } from './records.ts';
 import { expiryFinder, extents, windowOf, type Extent } from './sheet-window.ts';
 import type { Shown } from './views.ts';
+import {
+  pickSlotValues,
+  slotValues,
+  type Declaring,
+  type GuestSlotValueKey,
+} from '../../bookings/slot-values.ts';
 
 const limitPerGuest = (document: Document): number =>
   Math.min(limitOf(document) || Infinity, guestLimits.requestsPerGuest);
@@ -234,7 +240,12 @@ export function* showSheet(
     const { text, isShared } = replyTo(name);
     return isShared && !isWithdrawn ? text : '';
   };
-  const slotItemOf = (slot: Bookable, hasNames: boolean, hasReplies: boolean): Slot => {
+  const guestValues = slotValues.filter(({ isForGuests }) => isForGuests);
+  const slotItemOf = (
+    slot: Bookable,
+    hasNames: boolean,
+    hasReplies: boolean,
+  ): Declaring<Slot, GuestSlotValueKey> => {
     const owners = ownersOf(decisions, slot);
     const confirmed =
       hasNames || hasReplies ? confirmedOf(decisions, slot, name => wishes.get(name)).values() : [];
@@ -243,6 +254,7 @@ export function* showSheet(
     const waiting = waitingCounts.get(slot.resource);
     return {
       ...itemOf(slot),
+      ...pickSlotValues(slot, guestValues),
       places: slot.places,
       // Free places go to the waiting list first.
       free: Math.max(0, slot.places - owners.size - (waiting ?? 0)),

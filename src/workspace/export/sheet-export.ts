@@ -9,7 +9,7 @@ import {
   type BookingSheet,
   type Decisions,
 } from '../../bookings/booking-sheet.ts';
-import { type SlotFacts, slotFields, describe } from '../model/fields.ts';
+import { columnsOf, describe, slotFields, slotValueFields, type SlotFacts } from '../model/fields.ts';
 
 const { Places: _places, 'Booked by': _booked, ...openFields } = slotFields;
 
@@ -28,7 +28,10 @@ export function bookingsAsMarkdown(
       const owner = who.get(wish) ?? 'Someone';
       return kind === 'slot' ? owner : `${String(place)} ${owner}`;
     });
-    const open = factsOf ? describe(openFields, factsOf(bookable)).map(text => `\n  - ${literal(text)}`) : [];
+    const facts = factsOf
+      ? describe(openFields, factsOf(bookable))
+      : describe<Bookable>(slotValueFields, bookable);
+    const open = facts.map(text => `\n  - ${literal(text)}`);
     const of = kind === 'slot' ? '' : ` (${String(owners.length)} of ${String(places)})`;
     return `- ${literal(title) || 'Untitled'}${of}${said.length === 0 ? '' : `: ${said.join(', ')}`}${open.join('')}`;
   });
@@ -75,20 +78,22 @@ export function sheetTables(
   factsOf?: (slot: Bookable) => SlotFacts,
 ): readonly [free: Table, bookings: Table] {
   const all = sheet.bookables.map(bookable => ({ bookable, takings: takingsOf(group, sheet, bookable) }));
+  const { head, cells } = columnsOf(slotValueFields, sheet.bookables);
   const states = { confirmed: 'Confirmed', held: 'Held, not confirmed' };
   return [
     {
       name: 'Free',
-      head: ['What', 'Places', 'Confirmed', 'Held', 'Free'],
-      rows: all.map(({ bookable: { title, places }, takings }) => {
+      head: ['What', 'Places', 'Confirmed', 'Held', 'Free', ...head],
+      rows: all.map(({ bookable, takings }) => {
+        const { title, places } = bookable;
         const confirmed = takings.filter(({ state }) => state === 'confirmed').length;
         const held = takings.length - confirmed;
-        return [title, places, confirmed, held, places - takings.length];
+        return [title, places, confirmed, held, places - takings.length, ...cells(bookable)];
       }),
     },
     {
       name: 'Bookings',
-      head: ['What', 'Place', 'Name', 'Status', 'Requested'],
+      head: ['What', 'Place', 'Name', 'Status', 'Requested', ...head],
       rows: all.flatMap(({ bookable, takings }) => [
         ...takings.map(({ title, place, name, state, wallMs }) => [
           title,
@@ -96,16 +101,18 @@ export function sheetTables(
           name,
           states[state],
           wallMs === undefined ? undefined : new Date(wallMs),
+          ...cells(bookable),
         ]),
         ...(factsOf?.(bookable).requested ?? [])
           .filter(name => !takings.some(one => one.name === name && one.state === 'held'))
-          .map(name => [bookable.title, undefined, name, 'Requested', undefined]),
+          .map(name => [bookable.title, undefined, name, 'Requested', undefined, ...cells(bookable)]),
         ...(factsOf?.(bookable).waiting ?? []).map(name => [
           bookable.title,
           undefined,
           name,
           'Waiting list',
           undefined,
+          ...cells(bookable),
         ]),
       ]),
     },

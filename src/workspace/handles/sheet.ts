@@ -35,6 +35,13 @@ import { allowanceOf, limitOf, setLimit } from '../model/allowance.ts';
 import { isLive } from '../model/edits.ts';
 import { isPast, partiesOf, readSheet, resourcesUsed } from '../model/sheet.ts';
 import { DocumentHandle, type Commitments } from './document.ts';
+import {
+  pickSlotValues,
+  slotValues,
+  type Declaring,
+  type SlotValueKey,
+  type SlotValues,
+} from '../../bookings/slot-values.ts';
 
 /** The options of a new slot. */
 export interface SlotOptions {
@@ -98,13 +105,20 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
   /** Returns its id. */
   addSlot(title: string, options: SlotOptions = {}): string {
     checkText('title', title);
-    checkKeys('options', options, ['kind', 'places', 'time']);
+    checkKeys('options', options, ['kind', 'places', 'time', ...slotValues.map(({ key }) => key)]);
+    const values = checkedValues(options);
     const { places = 1, kind = places === 1 ? 'slot' : 'tickets', time } = options;
     checkOneOf('kind', kind, bookableKinds);
     checkWhole('places', places, 1, kind === 'slot' ? 1 : placesMax);
     const when = time && parseTime(time, title);
     if (resourcesUsed(this.context.entries.read(), this.context) >= resourcesMax) throw full();
-    const bookable = { title: when ? datedTitle(when) : title, kind, places, when };
+    const bookable = {
+      ...values,
+      title: when ? datedTitle(when) : title,
+      kind,
+      places,
+      when,
+    };
     return keyOf(this.transact(document => addBookable(document, bookable)));
   }
   /** Those who booked it are notified. */
@@ -233,14 +247,21 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
     return {
       limit: limitOf(this.document),
       ...(closingOf(this.document) && { closed: true }),
-      slots: Array.from(slots.values(), ({ slot: { key, title, kind, places, when }, bookings }) => ({
-        id: key,
-        title,
-        kind,
-        places,
-        ...(when && { time: timeOf(when) }),
-        bookings,
-      })),
+      slots: Array.from(
+        slots.values(),
+        ({
+          slot: { key, title, kind, places, when, ...rest },
+          bookings,
+        }): Declaring<SlotSnapshot, SlotValueKey> => ({
+          id: key,
+          title,
+          kind,
+          places,
+          ...(when && { time: timeOf(when) }),
+          ...pickSlotValues(rest),
+          bookings,
+        }),
+      ),
     };
   }
   /** @internal */
@@ -268,6 +289,12 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
     }
     return this.#index;
   }
+}
+
+function checkedValues(options: Declaring<SlotOptions, SlotValueKey>): SlotValues {
+  for (const [name, text] of Object.entries(options))
+    if (text !== undefined && slotValues.some(({ key }) => key === name)) checkText(name, text);
+  return pickSlotValues(options);
 }
 
 const full = (): WorkspaceError =>

@@ -1,9 +1,17 @@
 /**
- * What a card, an answer and a slot hold beside their title. Search, print, export, the list of
- * deleted items and Review all read these tables, so a new field is one line here, or in `card-values.ts`.
+ * What a card, an answer and a slot hold beside their title, as text. Search, print, export and the list of
+ * deleted items read these tables. They store nothing: a stored field is declared in `card-values.ts` or
+ * src/bookings/slot-values.ts, and appears here by itself. CONTRIBUTING.md lists what else it needs.
  */
 import type { Card } from './board.ts';
-import { cardValues, mapCardValues } from './card-values.ts';
+import { cardValues, mapCardValues, type CardValueKey } from './card-values.ts';
+import {
+  mapSlotValues,
+  slotValueOf,
+  slotValues,
+  type OrSlotValueKey,
+  type SlotValues,
+} from '../../bookings/slot-values.ts';
 
 /** By label: the field as text, which is empty if the item has none. */
 export type Fields<Item> = Readonly<Record<string, (item: Item) => string>>;
@@ -33,10 +41,19 @@ export const answerFields = {
   Chosen: ({ isWinner }) => yesIf(isWinner),
 } satisfies Fields<AnswerFacts>;
 
-export interface SlotFacts extends Readonly<Record<'booked' | 'requested' | 'waiting', readonly string[]>> {
+export const slotValueFields = mapSlotValues(
+  'label',
+  ({ key }) =>
+    (slot: SlotValues) =>
+      slotValueOf(slot, key),
+);
+
+export interface SlotFacts
+  extends SlotValues, Readonly<Record<'booked' | 'requested' | 'waiting', readonly string[]>> {
   readonly places: number;
 }
 export const slotFields = {
+  ...slotValueFields,
   Places: ({ places }) => (places === 1 ? '' : String(places)),
   'Booked by': ({ booked }) => booked.join(', '),
   'Requested by': ({ requested }) => requested.join(', '),
@@ -66,15 +83,14 @@ export function columnsOf<Item>(
   };
 }
 
+const otherRegisters = ['when', 'places', 'limit', 'description', 'winner'] as const;
+export type RegisterKey = OrSlotValueKey<CardValueKey | (typeof otherRegisters)[number]>;
+
 /**
  * The last-writer-wins values of items and of documents, by stored key. src/app/merge/words.ts names each.
  * Review offers one that lost to a concurrent write, and What's new reports a change.
  */
 export const registerFields: ReadonlySet<string> = new Set([
-  ...cardValues.map(({ key }) => key),
-  'when',
-  'places',
-  'limit',
-  'description',
-  'winner',
+  ...[...cardValues, ...slotValues].map(({ key }) => key),
+  ...otherRegisters,
 ]);

@@ -19,6 +19,7 @@ import type { Directory } from './people.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { isWaiting, readWaiters, type Waiter } from '../../bookings/waiting-list.ts';
 import type { SlotFacts } from './fields.ts';
+import { pickSlotValues } from '../../bookings/slot-values.ts';
 
 /** With people's present names. */
 export function readSheet(
@@ -98,6 +99,12 @@ export function slotFacts(
       ([place, name]) =>
         `${slot.kind === 'seats' ? `${String(place)} ` : ''}${named.get(name)?.who ?? 'Someone'}`,
     );
-    return { places: slot.places, booked, requested: namesOf(open), waiting: namesOf(waiters) };
+    return {
+      ...pickSlotValues(slot),
+      places: slot.places,
+      booked,
+      requested: namesOf(open),
+      waiting: namesOf(waiters),
+    };
   };
 }

@@ -21,13 +21,20 @@ import {
   takingsOf,
   sheetTables,
 } from '../../../workspace/export/sheet-export.ts';
-import { slotFields, searchable, columnsOf } from '../../../workspace/model/fields.ts';
+import {
+  columnsOf,
+  describe,
+  searchable,
+  slotFields,
+  slotValueFields,
+} from '../../../workspace/model/fields.ts';
 import { showSpan, shownTitle, fullTitle } from '../dates/local-dates.ts';
 import type { PagesBy, Upcoming } from '../kind.ts';
 import { isOpen, isPast } from '../../../workspace/model/sheet.ts';
 import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
 import { fieldWords } from '../field-words.ts';
 import { shownFields } from '../shown-fields.ts';
+import { pickSlotValues } from '../../../bookings/slot-values.ts';
 
 export { items } from './items.ts';
 
@@ -44,7 +51,9 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): v
     if (text !== undefined) values.transact(({ root }) => void root.set(key, text));
   }
   begin(values);
-  const pooled = bookables.flatMap(({ pool, when }) => (pool && when) ?? []);
+  const pooled = bookables.flatMap(slot =>
+    slot.pool && slot.when ? { ...slot.when, values: pickSlotValues(slot) } : [],
+  );
   for (const one of bookables)
     if (!one.pool || !one.when) values.transact(document => void addBookable(document, one));
   for (const edit of slotEdits(pooled, 1, true)) values.transact(edit);
@@ -53,9 +62,10 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): v
 export function asMarkdown(session: SpaceSession, documentId: DocumentId, title: string): string {
   const sheet = sheetOf(session, documentId);
   if (session.isReader) {
-    const lines = requestsOf(sheet, session.group).map(
-      one => `- ${literal(one.bookable.title) || 'Untitled'}: ${literal(askedWords(one, exportedWording))}`,
-    );
+    const lines = requestsOf(sheet, session.group).flatMap(one => [
+      `- ${literal(one.bookable.title) || 'Untitled'}: ${literal(askedWords(one, exportedWording))}`,
+      ...describe<Bookable>(slotValueFields, one.bookable).map(text => `  - ${literal(text)}`),
+    ]);
     return `${[`# ${literal(title)}`, '', ...lines].join('\n')}\n`;
   }
   const wished = new Map(sheet.wishes.map(wish => [wish.name, wish]));
@@ -111,6 +121,7 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
       kind,
       places,
       ...spanAsJson(bookable.when),
+      ...pickSlotValues(bookable),
       confirmed: those('confirmed'),
       ...open,
       ...(requested.length > 0 && !session.isReader && { requested }),

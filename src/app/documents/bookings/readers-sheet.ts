@@ -5,6 +5,7 @@ import { titleOf, type Agenda } from './agenda.ts';
 import { askedWords, requestsOf, type Requests } from './requests.ts';
 import { words } from './words.ts';
 import { nameOf } from '../../../ui/names.ts';
+import { slotDetails } from './slot-details.ts';
 
 export function readersSheet(
   title: TemplateResult,
@@ -45,6 +46,7 @@ function line(requests: Requests): TemplateResult {
       ${titleOf(requests.bookable)}
       ${kind === 'slot' ? nothing : html`<span class="left">${words.free(Math.max(0, places - requests.owners.length), places)}</span>`}
     </div>
+    ${slotDetails(requests.bookable)}
     <p class="others">${askedWords(requests)}</p>
   </li>`;
 }

@@ -82,6 +82,7 @@ import { shownTitle, fullTitle } from '../dates/local-dates.ts';
 import { seatControls, slotControl, ticketControl } from './place-controls.ts';
 import { wholeListOf } from '../../../ui/format.ts';
 import { nameOf } from '../../../ui/names.ts';
+import { slotDetails, slotTextFields } from './slot-details.ts';
 
 const acts: Readonly<Record<WishWords['actions'][number], (document: Document, wish: string) => void>> = {
   confirm: confirmWish,
@@ -277,6 +278,7 @@ export class WsBookings extends DocumentScreen {
                 nameLabel: words.bookable,
                 warnsOfOverlap: true,
                 places: placesOf(this.editing, bookable, this.#wishes),
+                texts: slotTextFields(this.editing, bookable),
               },
               () => void this.rename(bookable.id),
             ),
@@ -339,8 +341,8 @@ export class WsBookings extends DocumentScreen {
         }
         ${this.#menu(line, standing, offered.hasRoom)}
       </div>
-      ${kind === 'seats' ? seatControls(offered, this.#selection, book) : nothing} ${holdersOf(line)}
-      ${traces.map(trace => html`<p class="trace">${trace}</p>`)}
+      ${slotDetails(bookable)} ${kind === 'seats' ? seatControls(offered, this.#selection, book) : nothing}
+      ${holdersOf(line)} ${traces.map(trace => html`<p class="trace">${trace}</p>`)}
       ${line.others.map(said => html`<p class="others">${said}</p>`)}
       <div aria-live="polite">
         ${wishes.map(wish => this.#own(bookable, wish))}${waitersOf(this.editing, bookable, standing)}

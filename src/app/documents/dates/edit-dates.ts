@@ -9,14 +9,24 @@ import {
   wallTime,
   type Dated,
 } from '../../../base/time-span.ts';
-import { cleanTitle, keyOf } from '../../../base/values.ts';
+import { cleanTitle, keyOf, titleLengthMax } from '../../../base/values.ts';
 import type { Editing } from '../editing.ts';
 import { scopesOf, type Scheduled } from './scopes.ts';
 import { DateError, movedAlike, spanOver } from './series.ts';
 import { words as all } from './words.ts';
 import { shownTitle, fullTitle } from './local-dates.ts';
+import type { OpId } from '../../../crdt/context.ts';
 
 const words = all.edit;
+
+/** One line of text that an item holds beside its name. */
+export interface TextField {
+  /** The item's property. */
+  readonly key: string;
+  readonly label: string;
+  readonly now: string;
+  readonly set: (node: OpId, text: string) => void;
+}
 
 export interface EditRequest<Item extends Scheduled> {
   readonly editing: Editing;
@@ -28,6 +38,7 @@ export interface EditRequest<Item extends Scheduled> {
   readonly warnsOfOverlap?: boolean;
   /** Gives an item another time, if what people said about the old one must not carry over. */
   readonly move?: (item: Item, when: Dated) => void;
+  readonly texts?: readonly TextField[];
   readonly places?: {
     readonly now: number;
     readonly max: number;
@@ -84,10 +95,18 @@ export async function editItem<Item extends Scheduled>({
   warnsOfOverlap = false,
   move,
   places,
+  texts = [],
 }: EditRequest<Item>): Promise<void> {
   const { when } = item;
   const scopes = scopesOf(item, items);
   const times = when && !isNameOnly ? formOf(when) : undefined;
+  const shownTexts = isNameOnly ? [] : texts;
+  /** A field that was not touched keeps its own value in each item of a series. */
+  const editedIn = (form: FormData) =>
+    shownTexts.flatMap(field => {
+      const text = cleanTitle(form.get(`text-${field.key}`));
+      return text === field.now ? [] : { ...field, text };
+    });
   const changesOf = (form: FormData) => {
     const read = (name: string): string => (form.get(name) as string | null) ?? '';
     const label = cleanTitle(read('name'));
@@ -103,6 +122,7 @@ export async function editItem<Item extends Scheduled>({
     const count =
       read('places') === '' || Number(read('places')) === places?.now ? undefined : Number(read('places'));
     const taken = new Set(items.map(one => one.when && !chosen.includes(one) && identityOf(one.when)));
+    const edited = Object.fromEntries(editedIn(form).map(({ key, text }) => [key, text]));
     return chosen.map(one => {
       const moved = one.when && { ...(span ? movedAlike(one.when, when, span) : one.when), label };
       const title = moved ? datedTitle(moved) : label;
@@ -110,7 +130,7 @@ export async function editItem<Item extends Scheduled>({
         throw new DateError(words.taken(fullTitle({ title, when: moved })));
       const refusal = count === undefined ? undefined : places?.refusal(one, count);
       if (refusal !== undefined) throw new DateError(refusal);
-      return { before: one, after: { ...one, title, when: moved }, count };
+      return { before: one, after: { ...one, ...edited, title, when: moved }, count };
     });
   };
   type Change = ReturnType<typeof changesOf>[number];
@@ -159,6 +179,7 @@ export async function editItem<Item extends Scheduled>({
       /></label>
       ${times && [input('date', 'date'), input('endDay', 'date'), input('from', 'time'), input('to', 'time')]}
       ${places && !isNameOnly ? html`<label>${words.places}<input name="places" type="number" required min="1" max=${places.max} value=${places.now} /></label>` : nothing}
+      ${shownTexts.map(({ key, label, now }) => html`<label class="whole">${label}<input name="text-${key}" maxlength=${titleLengthMax} value=${now} /></label>`)}
       ${scopeField(scopes)}`,
     filled => {
       try {
@@ -187,6 +208,9 @@ export async function editItem<Item extends Scheduled>({
       if (moved && isMove(change)) move?.(change.before, moved);
       else for (const node of [id, ...duplicates]) editing.retitle(node, title, moved && encodeSpan(moved));
     }
+    for (const { set, text } of editedIn(form))
+      for (const { after } of changes)
+        for (const node of [after.id, ...(after.duplicates ?? [])]) set(node, text);
     for (const { after, count } of changes) if (count !== undefined) places?.set(after, count);
   });
 }

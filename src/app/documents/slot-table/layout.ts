@@ -10,8 +10,11 @@ import {
 } from '../table-layout.ts';
 import { plainName, slotRoleOfName } from './column-names.ts';
 import { isDate, isTime } from './times.ts';
+import { slotValues } from '../../../bookings/slot-values.ts';
 
 const sampleRows = 20;
+/** The roles that a poll lacks. */
+const sheetRoles = ['places', ...slotValues.map(({ key }) => key)] as Role[];
 
 export function roleByName(name = ''): Role | undefined {
   const shared = roleOfName(plainName(name));
@@ -41,7 +44,7 @@ export function guessSlotLayout(rows: Rows, hasPlaces: boolean, chosenHeader?: n
   ensure('start', named('start'));
   // "End date" may stand beside "End time".
   for (const isDay of [true, false]) add('end', at => named('end')(at) && holds(isDate)(at) === isDay);
-  if (hasPlaces) ensure('places', named('places'));
+  if (hasPlaces) for (const role of sheetRoles) ensure(role, named(role));
   if (!holds(isDate)(roles.indexOf('start'))) ensure('date', holds(isDate));
   if (!roles.includes('start')) for (const role of ['start', 'end'] as const) ensure(role, holds(isTime));
 

@@ -10,6 +10,8 @@ import { guessSlotLayout, roleByName } from './layout.ts';
 import { TableTimes, type TimeCells } from './times.ts';
 import { words } from './words.ts';
 import { frameOf, placesIn } from '../table-list.ts';
+import { mapSlotValues, readSlotValues, type SlotValues } from '../../../bookings/slot-values.ts';
+import { fieldWords } from '../field-words.ts';
 
 const problemsShownMax = 5;
 
@@ -18,6 +20,7 @@ interface SlotCells extends TimeCells {
   readonly number: number;
   readonly title: string;
   readonly places: string;
+  readonly slot: SlotValues;
 }
 
 function cellsOf(rows: Rows, { header, roles, skipped }: Layout): SlotCells[] {
@@ -33,6 +36,7 @@ function cellsOf(rows: Rows, { header, roles, skipped }: Layout): SlotCells[] {
       start: of('start'),
       end: of('end'),
       places: of('places'),
+      slot: readSlotValues(key => of(key as Role)),
     };
   });
 }
@@ -45,11 +49,11 @@ function itemOf(cells: SlotCells, times: TableTimes): ListItem | string {
   // Places tell a job for any time from a footnote.
   if (!times.hasDays || (cells.date + hours === '' && places !== undefined)) {
     const title = [cells.title, hours].filter(Boolean).join(', ');
-    return title === '' ? words.errors.noTitle : { ...plainItem(title), places };
+    return title === '' ? words.errors.noTitle : { ...plainItem(title), places, slot: cells.slot };
   }
   try {
     const when = { ...times.spanOf(cells), label: cleanTitle(cells.title) };
-    return { ...plainItem(datedTitle(when)), places, when };
+    return { ...plainItem(datedTitle(when)), places, when, slot: cells.slot };
   } catch (error) {
     if (error instanceof DateError) return error.message;
     throw error;
@@ -106,6 +110,8 @@ function readSlots(table: ParsedRows, layout: Layout, zone: string): List & { qu
 
 export function slotReader(kind: 'bookings' | 'poll', zone = viewerZone()): TableReader {
   const { places: _, ...pollRoles } = words.roles;
+  const { skip, ...named } = words.roles;
+  const sheetRoles = { ...named, ...mapSlotValues('key', ({ label }) => fieldWords.label(label)), skip };
   /** A layout is of one table, and the preview asks at each drawing. */
   const reviews = new WeakMap<Layout, ReturnType<typeof readSlots>>();
   const review = (rows: Rows, layout: Layout) => {
@@ -114,7 +120,7 @@ export function slotReader(kind: 'bookings' | 'poll', zone = viewerZone()): Tabl
     return result;
   };
   return {
-    roles: kind === 'poll' ? pollRoles : words.roles,
+    roles: kind === 'poll' ? pollRoles : sheetRoles,
     singleRoles: ['date', 'start', 'places'],
     spareRole: 'skip',
     guess: (rows, header) => guessSlotLayout(rows, kind === 'bookings', header),

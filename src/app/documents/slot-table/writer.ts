@@ -13,6 +13,7 @@ import { addAll, type Progress } from '../document-writer.ts';
 import type { Seat } from '../incoming.ts';
 import type { ListItem } from '../list.ts';
 import { words } from './words.ts';
+import { pickSlotValues } from '../../../bookings/slot-values.ts';
 
 interface Target {
   readonly session: SpaceSession;
@@ -41,12 +42,14 @@ export async function addSlotItems(
 ): Promise<string[]> {
   const values = session.valuesOf(documentId);
   const { fresh, remarks } = withoutKnown(items, readBookings(values.document, documentId).bookables);
-  const slots = fresh.map(({ title, when, places = usual.places }): Seat => {
+  const slots = fresh.map(({ title, when, slot, places = usual.places }): Seat => {
     const kind = usual.kind === 'slot' && places > 1 ? 'tickets' : usual.kind;
-    return { title, kind, places, ...(when && { when }) };
+    return { ...slot, title, kind, places, ...(when && { when }) };
   });
   const used = resourcesUsed(readCatalogue(session.catalogue.document, session.firstPage), session);
-  const singles = slots.flatMap(({ kind, when }) => (kind === 'slot' && when ? when : []));
+  const singles = slots.flatMap(({ kind, when, ...rest }) =>
+    kind === 'slot' && when ? { ...when, values: pickSlotValues(rest) } : [],
+  );
   if (singles.length > 0 && singles.length === slots.length && fitOf(used, singles.length, 1) === 'pooled') {
     for (const edit of slotEdits(singles, 1, true)) values.transact(edit);
     progress?.(singles.length);

@@ -11,7 +11,7 @@ import { chunkRetry } from './scripts/build/chunk-retry.ts';
 import { writeServiceWorker } from './scripts/build/precache.ts';
 import { browsers, workers } from './scripts/lab/workers.ts';
 import type { Listing } from './src/lab/story.ts';
-import type { Recording } from './src/experiment/recording.ts';
+import type { Recording } from './src/recording/recording.ts';
 
 /** JSON knows no infinity, and a device that is gone for good has that phi. */
 const asJson = (recording: Recording): string =>
@@ -137,7 +137,7 @@ export function labBeside(plugins: readonly Plugin[]): Plugin {
     buildStart() {
       if (!this.meta.watchMode) return;
       for (const name of readdirSync('src', { recursive: true, encoding: 'utf8' }))
-        if (/^(?:lab|loom|experiment)\b.*\.ts$/.test(name)) this.addWatchFile(`src/${name}`);
+        if (/^(?:lab|recording)\b.*\.ts$/.test(name)) this.addWatchFile(`src/${name}`);
     },
     async writeBundle() {
       await build(configOf(outDir, false, plugins));

@@ -1,6 +1,6 @@
 /**
  * End-to-end tests: the built app in separate browser contexts, with a server for each test
- * (e2e/test.ts). docs/testing.md explains the tags `@rest` and `@slow`. Tests that are not slow
+ * (e2e/support/test.ts). docs/testing.md explains the tags `@rest` and `@slow`. Tests that are not slow
  * use Chromium's headless shell if it is installed, since it is faster.
  */
 import { fileURLToPath } from 'node:url';
@@ -19,7 +19,7 @@ const shell = shellLaunch();
 export default defineConfig({
   testDir: 'e2e',
   testIgnore: ['screenshots/**', 'failover/**'],
-  globalSetup: fileURLToPath(new URL('e2e/global-setup.ts', import.meta.url)),
+  globalSetup: fileURLToPath(new URL('e2e/support/global-setup.ts', import.meta.url)),
   outputDir: 'test-results/e2e',
   workers: '100%',
   retries: 0,
@@ -30,7 +30,7 @@ export default defineConfig({
   reporter: 'line',
   use: {
     browserName: 'chromium',
-    // Tests read 24-hour times. e2e/languages.spec.ts has the other locales.
+    // Tests read 24-hour times. e2e/languages/languages.spec.ts has the other locales.
     locale: 'en-GB',
     // Every context is a new browser, and would install the whole app once more: a quarter of what opening a page costs. Specs about
     // the app as it is installed allow it.

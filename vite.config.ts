@@ -47,7 +47,7 @@ const plainTemplates: Plugin = {
 };
 
 /**
- * The policy of signaling-server/headers.ts in the page itself, for a host that serves the build
+ * The policy of signaling-server/http/headers.ts in the page itself, for a host that serves the build
  * with another server. A page knows neither its address nor its signaling servers beforehand, so
  * sockets may go anywhere here; who may frame it only a header can say.
  */
@@ -176,7 +176,7 @@ const commonModules = [
   'src/app/(?:people/(?:device-name|directory)|session/(?:space-news|guide-link)|vault/vault-watch|safety/own-code)',
   'src/app/documents/(?:values-controller|stored-title)',
   'src/workspace/model/folders',
-  'src/(?:space/files/file-list|space/mailbox/entry|guests/limits)',
+  'src/(?:space/files/file-list|space/mailbox/entry|services/guest-links/limits)',
   'src/(?:space/backup/whole-log|space/files/claims|replica/history/read-further|sync/packs/key)',
 ];
 
@@ -219,7 +219,7 @@ export default defineConfig({
             // The last three would go with the editor otherwise, and the history and the mailbox would wait for it.
             {
               name: 'shell',
-              test: /\/src\/(?:app\/start|replica\/group\/person-keys|space\/files\/list-id|workspace\/model\/(?:people|edits))\.ts$/,
+              test: /\/src\/(?:app\/start|replica\/raft-group\/person-keys|space\/files\/list-id|workspace\/model\/(?:people|edits))\.ts$/,
             },
             { name: 'links', test: /\/src\/app\/runtime\/links\.ts$/ },
             // The network view reads the same messages later. In a chunk of their own they would be a round trip more for everybody.
@@ -237,7 +237,7 @@ export default defineConfig({
             { name: 'relay', test: /\/src\/app\/runtime\/relay\.ts$/ },
             // A locked space needs these to open, and must not wait for the group's code.
             { name: 'persons', test: /\/src\/space\/persons\// },
-            { name: 'agreement', test: /\/src\/app\/runtime\/agreement\.ts$/ },
+            { name: 'raft-group', test: /\/src\/app\/runtime\/raft-group-services\.ts$/ },
           ],
         },
         // The preloads go by this name: whichever chunk carries CodeMirror's view is the editor.

@@ -21,7 +21,7 @@ import { signalingPath } from './src/net/signaling.ts';
 import { allowedForms } from './vite.config.ts';
 
 const IN_BROWSER = [
-  'src/{ui,bookings,loom,app}/**/*.test.ts',
+  'src/{ui,services/bookings,recording/diagram,app}/**/*.test.ts',
   'src/lab/page/*.test.ts',
   'src/space/tab/**/*.test.ts',
   'src/net/webrtc/**/*.test.ts',
@@ -37,7 +37,7 @@ const IN_BROWSER = [
  * heap again and again.
  */
 const COUNTING = [
-  'src/cluster/costs.test.ts',
+  'src/toolkit/cluster/costs.test.ts',
   'src/crdt/document/causal-order.test.ts',
   'src/crdt/testing/hostile-{bytes,costs,memory}.test.ts',
   'src/crdt/tree/link-cut.test.ts',

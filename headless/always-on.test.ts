@@ -10,7 +10,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createSignalingServer, type SignalingServer } from '../signaling-server/server.ts';
 import { encodeLinkFragment } from '../src/base/space-keys.ts';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
-import { groupTuningDefault } from '../src/replica/group/config.ts';
+import { groupTuningDefault } from '../src/replica/raft-group/config.ts';
 import { AlwaysOn } from './always-on.ts';
 import { startLeashedPeer } from './leashed.testing.ts';
 import { Person } from './person.testing.ts';

@@ -9,10 +9,10 @@ import { afterAll, expect, test } from 'vitest';
 import { firstPageIdOf } from '../src/base/ids.ts';
 import { covers } from '../src/clocks/vector-clock.ts';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
-import { nobleCrypto } from '../src/sync/crypto.ts';
+import { nobleCrypto } from '../src/base/crypto.ts';
 import { AlwaysOn } from './always-on.ts';
 import { exportTo, importFrom } from './backup.ts';
-import { openBackup, sealBackup } from '../src/space/backup/sealed-backup.ts';
+import { openBackup, sealBackup } from '../src/space/backup/encrypted-backup.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'peerloom-backup-'));
 afterAll(async () => {

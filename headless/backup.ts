@@ -5,12 +5,12 @@
 import { existsSync } from 'node:fs';
 import { open, readFile, rename } from 'node:fs/promises';
 import { countAhead } from '../src/clocks/vector-clock.ts';
-import { nobleCrypto } from '../src/sync/crypto.ts';
+import { nobleCrypto } from '../src/base/crypto.ts';
 import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
-import { openBackup } from '../src/space/backup/sealed-backup.ts';
-import { decodeBackupWithLocks } from '../src/space/backup/backup-with-locks.ts';
+import { openBackup } from '../src/space/backup/encrypted-backup.ts';
+import { decodeBackupWithLocks } from '../src/space/backup/backup-with-access.ts';
 import { missingEntry, sealLog } from '../src/space/backup/copy-log.ts';
-import { takeBackup, type Taken } from '../src/space/backup/take-backup.ts';
+import { takeBackup, type Taken } from '../src/space/backup/ingest-backup.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
 const patienceMs = 10_000;

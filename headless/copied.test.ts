@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createSignalingServer, type SignalingServer } from '../signaling-server/server.ts';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
 import { foundingLog } from '../src/consensus/raft/driver.ts';
-import { readSeat, SeatWriter } from '../src/replica/group/rows.ts';
+import { readSeat, SeatWriter } from '../src/replica/raft-group/rows.ts';
 import { LevelStore } from '../src/space/process/level-store.ts';
 import { loadOwn } from '../src/space/process/original.ts';
 import { Person } from './person.testing.ts';

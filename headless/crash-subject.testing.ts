@@ -27,7 +27,7 @@ import type { Replica } from '../src/replica/replica.ts';
 import { MemoryStore } from '../src/storage/memory-store.ts';
 import type { PackReader, Store } from '../src/storage/store.ts';
 import { decodeBatch } from '../src/sync/batch.ts';
-import { nobleCrypto } from '../src/sync/crypto.ts';
+import { nobleCrypto } from '../src/base/crypto.ts';
 import { decodeSyncMessage } from '../src/sync/messages.ts';
 import { committingThrough } from './committing-through.ts';
 import { openDevice } from '../src/space/process/device.ts';

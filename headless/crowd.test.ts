@@ -3,8 +3,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createSignalingServer, type SignalingServer } from '../signaling-server/server.ts';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
 import { activeMax } from '../src/membership/config.ts';
-import { groupTuningDefault } from '../src/replica/group/config.ts';
-import type { GroupView } from '../src/replica/group/view.ts';
+import { groupTuningDefault } from '../src/replica/raft-group/config.ts';
+import type { GroupView } from '../src/replica/raft-group/view.ts';
 import { Person } from './person.testing.ts';
 
 const count = 12;

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { decodeLinkFragment, type LockedLink, type SpaceLink } from '../src/base/space-keys.ts';
 import { signalingPath } from '../src/net/signaling.ts';
 import { serversOfLink } from '../src/net/webrtc/server-addresses.ts';
-import { decodeKeepFragment } from '../src/vault/link.ts';
+import { decodeKeepFragment } from '../src/services/vault/link.ts';
 import { filesMaxHint, readFilesMax } from './size.ts';
 
 export const usage = `peerloom-peer --link URL --data DIR [options]

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { firstPageIdOf } from '../src/base/ids.ts';
 import { foundedSecret } from '../src/base/space-keys.ts';
 import { documentEngine } from '../src/replica/documents/document-engine.ts';
-import { spaceIdOf } from '../src/space/locks/opening.ts';
+import { spaceIdOf } from '../src/space/access/opening.ts';
 import { openDevice } from '../src/space/process/device.ts';
 import { LevelStore } from '../src/space/process/level-store.ts';
 import { processPlatform } from '../src/space/process/process-platform.ts';
@@ -18,7 +18,7 @@ import { storeDisk } from '../src/space/runtime/store-disk.ts';
 import { until } from '../src/space/until.ts';
 import { webDevice } from '../src/space/web/device.ts';
 import { isSigned } from '../src/sync/batch.ts';
-import { nobleCrypto } from '../src/sync/crypto.ts';
+import { nobleCrypto } from '../src/base/crypto.ts';
 import { counts, folder, point, reach, say } from './failpoints.testing.ts';
 
 const unused = (): never => {

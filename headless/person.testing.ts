@@ -5,11 +5,11 @@
 import { firstPageIdOf, type DocumentId } from '../src/base/ids.ts';
 import { SeededRandom } from '../src/base/random.ts';
 import { spaceKeysOf } from '../src/base/space-keys.ts';
-import type { GroupTuning } from '../src/replica/group/config.ts';
-import { Group } from '../src/replica/group/group.ts';
+import type { GroupTuning } from '../src/replica/raft-group/config.ts';
+import { Group } from '../src/replica/raft-group/raft-group.ts';
 import type { Replica } from '../src/replica/replica.ts';
 import { MemoryStore } from '../src/storage/memory-store.ts';
-import { nobleCrypto } from '../src/sync/crypto.ts';
+import { nobleCrypto } from '../src/base/crypto.ts';
 import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
 import { openMember } from './open-member.ts';
 

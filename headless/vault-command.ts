@@ -1,8 +1,8 @@
 /** `peerloom-peer --vault`: runs a vault until it is told to stop, and says how much it keeps and how fresh. */
 import process from 'node:process';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
-import type { Listing } from '../src/vault/messages.ts';
-import { bytesIn } from '../src/vault/plan.ts';
+import type { Listing } from '../src/services/vault/messages.ts';
+import { bytesIn } from '../src/services/vault/plan.ts';
 import type { Log } from './keeping.ts';
 import type { VaultOptions } from './vault-options.ts';
 import { Vault, VaultRefused, type VaultNews } from './vault.ts';

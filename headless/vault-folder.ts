@@ -8,10 +8,10 @@ import { createReadStream } from 'node:fs';
 import { mkdir, open, readdir, readFile, rename, rm, stat, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { vaultFileBytesMax, vaultFilesMax, vaultPieceBytesMax } from '../src/base/limits.ts';
-import type { Upload } from '../src/vault/admission.ts';
-import type { ListedFile, VaultFile } from '../src/vault/messages.ts';
+import type { Upload } from '../src/services/vault/admission.ts';
+import type { ListedFile, VaultFile } from '../src/services/vault/messages.ts';
 import { syncFolder, unlessMissing, writeDurably } from '../src/space/process/durable-files.ts';
-import { parseSealedJson, sealJson } from '../src/space/process/sealed-json.ts';
+import { parseSealedJson, sealJson } from '../src/space/process/checksummed-json.ts';
 
 /** Every wait on the way to the disk, so that a test can stop the vault there or fill its disk. */
 export const vaultPoints = [

@@ -1,7 +1,7 @@
 /** The command line of `peerloom-peer --vault`. No refusal repeats a value: it may be a space's link. */
 import { decodeLinkFragment } from '../src/base/space-keys.ts';
 import { signalingPath } from '../src/net/signaling.ts';
-import { decodeKeepFragment, type KeepLink } from '../src/vault/link.ts';
+import { decodeKeepFragment, type KeepLink } from '../src/services/vault/link.ts';
 import { splitFlags } from './options.ts';
 import { readSize } from './size.ts';
 

@@ -5,14 +5,14 @@
 import { firstPageIdOf } from '../src/base/ids.ts';
 import { spaceKeysOf, type SpaceKeys } from '../src/base/space-keys.ts';
 import { covers } from '../src/clocks/vector-clock.ts';
-import { takeBackup } from '../src/space/backup/take-backup.ts';
+import { takeBackup } from '../src/space/backup/ingest-backup.ts';
 import { asVisitor, fetchFiles, type Fetched } from '../src/space/vault/fetch.ts';
 import { bringUpToDate, drawKey, type KeptSpace, type Notes } from '../src/space/vault/keeper.ts';
 import { nobody, type Network, type Signer } from '../src/space/vault/room.ts';
 import { MemoryStore } from '../src/storage/memory-store.ts';
-import { nobleCrypto } from '../src/sync/crypto.ts';
-import { encodeKeepFragment } from '../src/vault/link.ts';
-import type { Listing } from '../src/vault/messages.ts';
+import { nobleCrypto } from '../src/base/crypto.ts';
+import { encodeKeepFragment } from '../src/services/vault/link.ts';
+import type { Listing } from '../src/services/vault/messages.ts';
 import { openMember, type OpenMember } from './open-member.ts';
 import type { VaultReach } from './vault-folder.ts';
 import { diskOf, drawWords, Search } from './vault-search.testing.ts';

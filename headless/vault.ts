@@ -16,16 +16,16 @@ import { serversOfLink } from '../src/net/webrtc/server-addresses.ts';
 import { openDevice } from '../src/space/process/device.ts';
 import { LevelStore, StoreBusy } from '../src/space/process/level-store.ts';
 import { openRoom, type Network, type Room, type Signer } from '../src/space/vault/room.ts';
-import { nobleCrypto } from '../src/sync/crypto.ts';
-import { refusalOf } from '../src/vault/admission.ts';
-import { encodeKeepFragment, nameInRoom, type KeepLink } from '../src/vault/link.ts';
+import { nobleCrypto } from '../src/base/crypto.ts';
+import { refusalOf } from '../src/services/vault/admission.ts';
+import { encodeKeepFragment, nameInRoom, type KeepLink } from '../src/services/vault/link.ts';
 import {
   decodeRequest,
   encodeMessage,
   type Answer,
   type Listing,
   type Request,
-} from '../src/vault/messages.ts';
+} from '../src/services/vault/messages.ts';
 import { VaultFolder, type VaultReach, type VaultState } from './vault-folder.ts';
 import { readKeepLink, type VaultOptions } from './vault-options.ts';
 import { errorMessage } from '../src/base/errors.ts';

@@ -36,10 +36,10 @@ export const CONTENTS = {
       ['src/crdt/README.md', 'CRDTs'],
       ['src/consensus/README.md', 'Consensus'],
       ['src/consensus/commit/README.md', 'Atomic commit'],
-      ['src/replication/README.md', 'Replication'],
+      ['src/toolkit/replication/README.md', 'Replication'],
       ['docs/cluster.md', 'Clusters'],
-      ['src/gossip/README.md', 'Gossip'],
-      ['src/consistency/README.md', 'Consistency checkers'],
+      ['src/toolkit/gossip/README.md', 'Gossip'],
+      ['src/toolkit/consistency/README.md', 'Consistency checkers'],
     ],
   },
   Hosts: {

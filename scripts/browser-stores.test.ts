@@ -14,7 +14,11 @@ test('every store that the code names is in the registry', () => {
   const read = (file: string) => readFileSync(join(ROOT, 'src', file), 'utf8');
   const registered = namesIn(read('storage/indexeddb/browser-stores.ts'));
   const used = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' })
-    .filter(file => /^(app|cluster|guests|lab|space.tab|storage|ui)\b.*(?<!\.test|\.testing)\.ts$/.test(file))
+    .filter(file =>
+      /^(app|toolkit.cluster|guests|services.guest-links|lab|space.tab|storage|ui)\b.*(?<!\.test|\.testing)\.ts$/.test(
+        file,
+      ),
+    )
     .map(read)
     .filter(code => usesStorage.test(code))
     .flatMap(namesIn);

@@ -21,13 +21,13 @@ import { ensureInstalled } from './setup.mjs';
 const COMMANDS = {
   peerloom: 'signaling-server/main.ts',
   'peerloom-peer': 'headless/main.ts',
-  check: 'src/coursework/main.ts',
+  check: 'src/toolkit/coursework/main.ts',
 };
-/** By the names of package.json's `exports`: what runs everywhere, and what in Node alone. */
+/** The sources of package.json's `exports`: what runs everywhere, and what in Node alone. */
 const LIBRARIES = [
   'crdt/index',
   'consensus/index',
-  'replication/index',
+  'toolkit/replication/index',
   'space/index',
   'space/codemirror',
   'space/react',
@@ -35,9 +35,9 @@ const LIBRARIES = [
 ];
 /** Built apart: it is handed an open space, from a page or from Node. */
 const WORKSPACE = ['workspace/index'];
-const NODE_LIBRARIES = ['space/node', 'space/testing', 'cluster/node'];
+const NODE_LIBRARIES = ['space/node', 'space/testing', 'toolkit/cluster/node'];
 /** Built apart, so that what they share with a space does not split its chunks. */
-const HANDBOOK = ['cluster/index', 'gossip/index', 'consistency/index'];
+const HANDBOOK = ['toolkit/cluster/index', 'toolkit/gossip/index', 'toolkit/consistency/index'];
 
 /** Native, or the user's own: an editor that is there twice does not work. */
 const NOT_BUNDLED = ['classic-level', 'node-datachannel', 'react', /^@codemirror\//];
@@ -114,7 +114,7 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
 export async function buildCommands(root = ROOT) {
   const entries = entriesOf(NODE_LIBRARIES);
   for (const [name, file] of Object.entries(COMMANDS)) entries[`node-${name}`] = file;
-  entries['node-check-worker'] = 'src/coursework/virtual/worker.ts';
+  entries['node-check-worker'] = 'src/toolkit/coursework/virtual/worker.ts';
   await bundle(entries, join(root, 'dist-lib'), { shared: 'node', forNode: true });
   writeCommands(root);
 }
@@ -131,7 +131,9 @@ export function writeCommands(root) {
     writeFileSync(join(folder, `${name}.js`), `import '../dist-lib/node-${name}.js';\n`);
 }
 
-const entriesOf = names => Object.fromEntries(names.map(name => [name, `src/${name}.ts`]));
+/** Import maps name the built scripts, so `dist-lib/cluster/index.js` keeps its path. */
+const entriesOf = names =>
+  Object.fromEntries(names.map(name => [name.replace('toolkit/', ''), `src/${name}.ts`]));
 
 /**
  * What runs in pages too, without declarations.

@@ -4,9 +4,9 @@ import { isWithoutTools, runBuilt } from './built.mjs';
 import { ensureInstalled } from './setup.mjs';
 import { runTypeScript } from './typescript.mjs';
 
-if (!isMainThread) await runTypeScript('src/coursework/virtual/worker.ts');
+if (!isMainThread) await runTypeScript('src/toolkit/coursework/virtual/worker.ts');
 else if (isWithoutTools()) await runBuilt('check');
 else {
   await ensureInstalled();
-  await runTypeScript('src/coursework/main.ts');
+  await runTypeScript('src/toolkit/coursework/main.ts');
 }

@@ -329,9 +329,9 @@ describe('its libraries', () => {
     'src/crdt/README.md',
     'src/consensus/README.md',
     'src/consensus/commit/README.md',
-    'src/replication/README.md',
-    'src/gossip/README.md',
-    'src/consistency/README.md',
+    'src/toolkit/replication/README.md',
+    'src/toolkit/gossip/README.md',
+    'src/toolkit/consistency/README.md',
   ];
   const examples = pages.flatMap(page =>
     examplesOf(page).map((code, at) => ({ name: `${page}, example ${String(at + 1)}`, code })),

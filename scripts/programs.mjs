@@ -11,7 +11,7 @@ import { ROOT } from './run.mjs';
 import { ensureInstalled } from './setup.mjs';
 
 /** Next.js and Vue have a lockfile of their own. */
-export const FRAMEWORKS = join(ROOT, 'e2e', 'frameworks');
+export const FRAMEWORKS = join(ROOT, 'e2e', 'library', 'frameworks');
 
 /** The commands of each Debian package, and of the frameworks. */
 const PROGRAMS = {

@@ -2,8 +2,8 @@
  * Decides who is let in: origins, caps in all and per address, and token buckets per address. The
  * callers count the refusals. It has no sockets, and its clock is handed in.
  */
-import type { ServerLimits } from './limits.mjs';
-import { TokenBuckets } from './token-buckets.ts';
+import type { ServerLimits } from './limits/limits.mjs';
+import { TokenBuckets } from './limits/token-buckets.ts';
 
 /** How many of a kind there are, in all and per address. */
 export class Tally {

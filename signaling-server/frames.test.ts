@@ -2,10 +2,10 @@
 import { afterEach, expect, test } from 'vitest';
 import { signalBytesMax } from '../src/base/limits.ts';
 import { encodeClientMessage, type ServerMessage } from '../src/net/signaling.ts';
-import { FrameBuckets } from './frame-buckets.ts';
+import { FrameBuckets } from './limits/frame-buckets.ts';
 import { alice, bob, carol, Harness, topic, type Client } from './harness.ts';
-import { defaultLimits } from './limits.mjs';
-import { TokenBucket } from './token-buckets.ts';
+import { defaultLimits } from './limits/limits.mjs';
+import { TokenBucket } from './limits/token-buckets.ts';
 
 const harness = new Harness({ withoutStun: true });
 afterEach(() => harness.stop());

@@ -4,8 +4,8 @@ import { networkInterfaces } from 'node:os';
 import process from 'node:process';
 import { command, type ServerOptions } from './options.mjs';
 import type { SignalingServer } from './server.ts';
-import type { KeyPair } from './tls-port.ts';
-import { originOf } from './addresses.ts';
+import type { KeyPair } from './http/tls-port.ts';
+import { originOf } from './limits/addresses.ts';
 
 export interface Lan {
   readonly address: string;

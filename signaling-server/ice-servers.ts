@@ -7,7 +7,7 @@
  */
 import { createHmac, randomBytes } from 'node:crypto';
 import type { IceServer } from '../src/net/ice.ts';
-import { hostNameOf } from './headers.ts';
+import { hostNameOf } from './http/headers.ts';
 
 /** One hour: credentials for a day would suit thieves too. Peers get new ones after half of it. */
 const turnSeconds = 3600;

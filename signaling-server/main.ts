@@ -7,17 +7,17 @@ import process from 'node:process';
 import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
-import { isDiskFull } from './full-disk.ts';
-import { lanCheckMs, lanCheckOf } from './lan-changes.ts';
+import { isDiskFull } from './limits/full-disk.ts';
+import { lanCheckMs, lanCheckOf } from './lan/lan-changes.ts';
 import { listenFailure, readOptions, usage, version, type ServerOptions } from './options.mjs';
 import { createSignalingServer, type SignalingServer, type SignalingServerOptions } from './server.ts';
-import { writeStaticFolder } from './static-folder.ts';
+import { writeStaticFolder } from './http/static-folder.ts';
 import { errorMessage } from '../src/base/errors.ts';
 import { greeting, isEverywhere, lanAddresses, lanLines, type Lan } from './greeting.ts';
-import { isLoopback } from './addresses.ts';
-import { lanCertificate } from './lan.ts';
-import { renewalCheckMs, renewalOf } from './renewal.ts';
-import type { KeyPair } from './tls-port.ts';
+import { isLoopback } from './limits/addresses.ts';
+import { lanCertificate } from './lan/lan.ts';
+import { renewalCheckMs, renewalOf } from './http/renewal.ts';
+import type { KeyPair } from './http/tls-port.ts';
 
 /**
  * Under load V8 lets the space for young objects grow to 48 MB, and keeps it: that is more than

@@ -9,7 +9,7 @@ import { createServer } from 'node:net';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { createSecureContext } from 'node:tls';
-import { defaultLimits } from './limits.mjs';
+import { defaultLimits } from './limits/limits.mjs';
 
 /**
  * @typedef {object} ServerOptions
@@ -31,7 +31,7 @@ import { defaultLimits } from './limits.mjs';
  * @property {string} [staticDir] Write the app into this folder, and serve nothing.
  * @property {string} [mailboxDir] Keep mailboxes in this folder.
  * @property {true} [areMailboxesLocal] They serve only this computer.
- * @property {Partial<import('./limits.mjs').ServerLimits>} limits
+ * @property {Partial<import('./limits/limits.mjs').ServerLimits>} limits
  * @property {readonly string[]} keep Links of spaces to keep a copy of.
  * @property {string} dataDir
  * @property {string} [filesMax] A size such as `500MB`, which the always-on copy checks.

@@ -15,12 +15,12 @@ import {
   type ServerMessage,
 } from '../src/net/signaling.ts';
 import type { Admission } from './admission.ts';
-import type { Metrics } from './metrics.ts';
-import type { FrameBuckets } from './frame-buckets.ts';
+import type { Metrics } from './limits/metrics.ts';
+import type { FrameBuckets } from './limits/frame-buckets.ts';
 import { iceRenewMs, type IceServers } from './ice-servers.ts';
-import type { ServerLimits } from './limits.mjs';
+import type { ServerLimits } from './limits/limits.mjs';
 import type { Member, Rooms, Seat } from './rooms.ts';
-import { TokenBucket } from './token-buckets.ts';
+import { TokenBucket } from './limits/token-buckets.ts';
 import { obeyTopicMessage } from './y-webrtc/client.ts';
 import { decodeTopicMessage } from './y-webrtc/messages.ts';
 import type { Topics } from './y-webrtc/topics.ts';

@@ -7,10 +7,10 @@
 import { createSocket, type Socket } from 'node:dgram';
 import type { AddressInfo } from 'node:net';
 import { answerBinding } from '../src/net/stun.ts';
-import { addressBytes, addressKey } from './addresses.ts';
-import type { Metrics } from './metrics.ts';
-import type { ServerLimits } from './limits.mjs';
-import { TokenBuckets } from './token-buckets.ts';
+import { addressBytes, addressKey } from './limits/addresses.ts';
+import type { Metrics } from './limits/metrics.ts';
+import type { ServerLimits } from './limits/limits.mjs';
+import { TokenBuckets } from './limits/token-buckets.ts';
 
 export interface StunOptions {
   /** Where HTTP listens, so that both have the same address. */

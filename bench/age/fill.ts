@@ -4,7 +4,7 @@ import { spaceKeysOf } from '../../src/base/space-keys.ts';
 import { invitationOf } from '../../src/space/link.ts';
 import type { SpaceSession } from '../../src/app/session/space-session.ts';
 import type { SpaceRuntime } from '../../src/space/runtime/space-runtime.ts';
-import { nobleCrypto } from '../../src/sync/crypto.ts';
+import { nobleCrypto } from '../../src/base/crypto.ts';
 import { signaturesKeyOf } from '../../src/sync/packs/key.ts';
 import { generate, type Keystroke } from './history.ts';
 

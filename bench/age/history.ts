@@ -27,7 +27,7 @@ import {
   type Pack,
 } from '../../src/sync/batch.ts';
 import { certificateFor } from '../../src/sync/certificate.ts';
-import { nobleCrypto } from '../../src/sync/crypto.ts';
+import { nobleCrypto } from '../../src/base/crypto.ts';
 import { countFitting, encodePack, proofsIn } from '../../src/sync/packs/pack.ts';
 import { namedDocumentIdOf } from '../../src/space/names.ts';
 import type { Trace } from '../text/traces.ts';

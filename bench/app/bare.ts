@@ -4,8 +4,8 @@ import { createServer, type OutgoingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { build } from 'vite';
-import { OtherServers } from '../../signaling-server/other-servers.ts';
-import { StaticFiles } from '../../signaling-server/static.ts';
+import { OtherServers } from '../../signaling-server/http/other-servers.ts';
+import { StaticFiles } from '../../signaling-server/http/static.ts';
 import { ROOT } from '../report.ts';
 
 export interface Site {

@@ -1,8 +1,8 @@
 /** `npm run bench -- check [--node FILE] [--runs N] [--json]`: virtual seconds for each second of CPU. */
 import { parseArgs } from 'node:util';
-import { check } from '../../src/coursework/check.ts';
-import { parseOptions } from '../../src/coursework/options.ts';
-import { VirtualRunner } from '../../src/coursework/virtual/runner.ts';
+import { check } from '../../src/toolkit/coursework/check.ts';
+import { parseOptions } from '../../src/toolkit/coursework/options.ts';
+import { VirtualRunner } from '../../src/toolkit/coursework/virtual/runner.ts';
 import { conclude, median, rowOf, warnWhenBusy, wholeOption } from '../report.ts';
 
 const { values } = parseArgs({

@@ -3,9 +3,9 @@
  * docs/check-mutants.md. With `--correct` it runs the unchanged nodes instead.
  */
 import { parseArgs } from 'node:util';
-import { runSeeds } from '../../src/coursework/mutants/measure.testing.ts';
-import { subjects } from '../../src/coursework/mutants/mutants.testing.ts';
-import { VirtualRunner } from '../../src/coursework/virtual/runner.ts';
+import { runSeeds } from '../../src/toolkit/coursework/mutants/measure.testing.ts';
+import { subjects } from '../../src/toolkit/coursework/mutants/mutants.testing.ts';
+import { VirtualRunner } from '../../src/toolkit/coursework/virtual/runner.ts';
 import { wholeOption } from '../report.ts';
 
 const { values } = parseArgs({

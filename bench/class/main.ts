@@ -6,7 +6,7 @@ import { resolve } from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
-import { defaultLimits } from '../../signaling-server/limits.mjs';
+import { defaultLimits } from '../../signaling-server/limits/limits.mjs';
 import { errorMessage } from '../../src/base/errors.ts';
 import type { PeerNetwork } from '../../src/replica/peers/peer-network.ts';
 import { Classroom, type ClassroomOptions } from '../../src/sim/sync/classroom.testing.ts';

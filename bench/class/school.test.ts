@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultLimits } from '../../signaling-server/limits.mjs';
+import { defaultLimits } from '../../signaling-server/limits/limits.mjs';
 import { Classroom } from '../../src/sim/sync/classroom.testing.ts';
 import { RelayLoad } from './school.ts';
 

@@ -2,9 +2,9 @@
  * What a class without direct links asks of the server. Its frames are recorded in virtual time, with
  * the receipts, seals and envelopes of relayed links, and are then replayed through the server's buckets.
  */
-import { FrameBuckets, frameBytesMin } from '../../signaling-server/frame-buckets.ts';
-import type { ServerLimits } from '../../signaling-server/limits.mjs';
-import { TokenBucket } from '../../signaling-server/token-buckets.ts';
+import { FrameBuckets, frameBytesMin } from '../../signaling-server/limits/frame-buckets.ts';
+import type { ServerLimits } from '../../signaling-server/limits/limits.mjs';
+import { TokenBucket } from '../../signaling-server/limits/token-buckets.ts';
 import { encodeReceipt, Receipts, relayedReceiptBytesMin } from '../../src/net/receipts.ts';
 import { encodeClientMessage } from '../../src/net/signaling.ts';
 import { sealedLengthOf } from '../../src/net/webrtc/relay/records.ts';

@@ -7,8 +7,8 @@ import {
   heapBytes,
   patient,
   writtenBytes,
-} from '../../src/cluster/costs.testing.ts';
-import { joinCluster, protocolNames, type ProtocolName } from '../../src/cluster/node.ts';
+} from '../../src/toolkit/cluster/costs.testing.ts';
+import { joinCluster, protocolNames, type ProtocolName } from '../../src/toolkit/cluster/node.ts';
 import { TestNetwork } from '../../src/space/testing.ts';
 import { rowOf, targetOf, type Row, type Target } from '../report.ts';
 

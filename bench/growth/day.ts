@@ -12,7 +12,7 @@ import { firstPageIdOf } from '../../src/base/ids.ts';
 import type { RelativePosition } from '../../src/crdt/text/messages.ts';
 import { VirtualDevice } from '../../src/sim/year/device.ts';
 import { VirtualWorld } from '../../src/sim/year/world.ts';
-import { nobleCrypto } from '../../src/sync/crypto.ts';
+import { nobleCrypto } from '../../src/base/crypto.ts';
 import { rowOf, type Row } from '../report.ts';
 
 const hourMs = 3_600_000;

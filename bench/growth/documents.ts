@@ -20,7 +20,7 @@ import {
 } from '../../src/base/ids.ts';
 import { encodeLinkFragment, secretBytes, spaceKeysOf } from '../../src/base/space-keys.ts';
 import { MemoryStore } from '../../src/storage/memory-store.ts';
-import { nobleCrypto } from '../../src/sync/crypto.ts';
+import { nobleCrypto } from '../../src/base/crypto.ts';
 import { editorFinder, launchBrowser, until } from '../browser.ts';
 import { rowOf, type Row } from '../report.ts';
 import { freePort, patienceMs, startServer } from '../server.ts';

@@ -9,7 +9,7 @@ import { SeededRandom } from '../../src/base/random.ts';
 import { Crowd, throttledTickMs, type CrowdNode } from '../../src/sim/crowd/crowd.ts';
 import { CrowdLedger } from '../../src/sim/crowd/ledger.ts';
 import { sharedHashing } from '../../src/sim/shared-hashing.ts';
-import { nobleCrypto } from '../../src/sync/crypto.ts';
+import { nobleCrypto } from '../../src/base/crypto.ts';
 import { errorMessage } from '../../src/base/errors.ts';
 
 const [what = '', sizeText = '', seed = '', minutesText = ''] = process.argv.slice(2);

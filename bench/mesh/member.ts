@@ -7,7 +7,7 @@ import type { ReplicaDriver } from '../../src/replica/replica-driver.ts';
 import type { Replica } from '../../src/replica/replica.ts';
 import { spaceKeysOf } from '../../src/base/space-keys.ts';
 import { MemoryStore } from '../../src/storage/memory-store.ts';
-import { nobleCrypto } from '../../src/sync/crypto.ts';
+import { nobleCrypto } from '../../src/base/crypto.ts';
 import { openMember } from '../../headless/open-member.ts';
 
 /** The first byte of a `push` (docs/protocols/sync.md). */

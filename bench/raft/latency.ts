@@ -7,7 +7,7 @@ import process from 'node:process';
 import { SeededRandom } from '../../src/base/random.ts';
 import { Driver, foundingLog, type DriverEffect } from '../../src/consensus/raft/driver.ts';
 import { put } from '../../src/consensus/machine/commands.ts';
-import { EventHeap } from '../../src/sim/event-heap.ts';
+import { EventHeap } from '../../src/base/event-heap.ts';
 import { errorMessage } from '../../src/base/errors.ts';
 
 const [voters, oneWayMs, writeMs, count] = process.argv.slice(2).map(Number) as [

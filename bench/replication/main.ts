@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- replication [--runs N] [--requests N] [--json]`: latency, messages and the load
- * on the busiest replica for each mode of src/replication, beside Raft. Time is virtual, so the
+ * on the busiest replica for each mode of src/toolkit/replication, beside Raft. Time is virtual, so the
  * figures do not depend on the machine.
  */
 import process from 'node:process';

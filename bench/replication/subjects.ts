@@ -2,9 +2,9 @@
 import { put } from '../../src/consensus/machine/commands.ts';
 import { raft, type Driver, type DriverEffect } from '../../src/consensus/raft/driver.ts';
 import type { MemoryLogStorage } from '../../src/consensus/raft/log-storage.ts';
-import { modes } from '../../src/replication/primary-backup/view.ts';
-import { quorumPresets, type Quorum } from '../../src/replication/quorum/config.ts';
-import type { CausalContext } from '../../src/replication/quorum/host.ts';
+import { modes } from '../../src/toolkit/replication/primary-backup/view.ts';
+import { quorumPresets, type Quorum } from '../../src/toolkit/replication/quorum/config.ts';
+import type { CausalContext } from '../../src/toolkit/replication/quorum/host.ts';
 import { calmPlan } from '../../src/sim/generic/plan.ts';
 import type { Process, WorldOptions } from '../../src/sim/generic/protocol.ts';
 import { World } from '../../src/sim/generic/world.ts';

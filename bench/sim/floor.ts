@@ -18,7 +18,7 @@ import { isSignedBy } from '../../src/sim/signer.ts';
 import { World } from '../../src/sim/sync/world.ts';
 import { decodeBatch, signedMessage, type Batch } from '../../src/sync/batch.ts';
 import { BatchLog } from '../../src/sync/batch-log.ts';
-import { nobleCrypto } from '../../src/sync/crypto.ts';
+import { nobleCrypto } from '../../src/base/crypto.ts';
 
 /**
  * All batches that the first device of `plan` has after its safety phase, in an order of delivery.

@@ -13,7 +13,7 @@ import { stateHash } from '../../src/clocks/state-hash.ts';
 import { countAhead, type VectorClock } from '../../src/clocks/vector-clock.ts';
 import { encodeGossip } from '../../src/membership/codec.ts';
 import { Line } from '../../src/replica/line.testing.ts';
-import { nobleCrypto } from '../../src/sync/crypto.ts';
+import { nobleCrypto } from '../../src/base/crypto.ts';
 import { decodeMerkleItems, encodeMerkleItems, type Short } from '../../src/sync/merkle-messages.ts';
 import type { Key } from '../../src/sync/merkle-nodes.ts';
 import { MerkleTree } from '../../src/sync/merkle-tree.ts';

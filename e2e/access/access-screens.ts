@@ -1,7 +1,7 @@
 /** Links and removal, through the screens. */
 import { expect, type Browser, type Locator, type Page } from '@playwright/test';
-import { lockStateOf } from './locked.ts';
-import { copyInvitation, Writer } from './writer.ts';
+import { lockStateOf } from './rotation.ts';
+import { copyInvitation, Writer } from '../support/writer.ts';
 
 export const button = ({ page }: Writer, name: string): Locator =>
   page.getByRole('button', { name, exact: true });

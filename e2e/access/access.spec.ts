@@ -1,12 +1,12 @@
 /** What happens around a removal: to other tabs, to people who are typing, and to those left behind. */
 import { readFile } from 'node:fs/promises';
 import { askToRemove, button, come, notice, pressAndFollow } from './access-screens.ts';
-import { Booker, errorsOf } from './booking.ts';
-import { neverStable } from './group-tuning.ts';
-import { linkOf, lockStateOf, lockWithout, worksUnder } from './locked.ts';
-import { Keys } from './keys.ts';
-import { expect, test } from './test.ts';
-import { allEqual, Writer } from './writer.ts';
+import { Booker, errorsOf } from '../bookings/booking.ts';
+import { neverStable } from '../bookings/group-tuning.ts';
+import { linkOf, lockStateOf, lockWithout, worksUnder } from './rotation.ts';
+import { Keys } from '../support/keys.ts';
+import { expect, test } from '../support/test.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 const knows = (writer: Writer, known: number) =>
   expect.poll(async () => (await writer.status()).copies).toMatchObject({ holding: known, known });

@@ -1,20 +1,20 @@
 /** Erasing history through the screens, and beside other tabs, an always-on copy and a released version. */
 import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { spaceKeysOf } from '../src/base/space-keys.ts';
-import { mailboxKeysOf, fileMailboxKeysOf } from '../src/mailbox/keys.ts';
-import { markedIn, markedInFolder } from '../src/space/erasure/marked.testing.ts';
-import { invitationOf } from '../src/space/link.ts';
-import { createSignalingServer } from '../signaling-server/server.ts';
-import { nobleCrypto } from '../src/sync/crypto.ts';
+import { spaceKeysOf } from '../../src/base/space-keys.ts';
+import { mailboxKeysOf, fileMailboxKeysOf } from '../../src/services/mailbox/keys.ts';
+import { markedIn, markedInFolder } from '../../src/space/erasure/marked.testing.ts';
+import { invitationOf } from '../../src/space/link.ts';
+import { createSignalingServer } from '../../signaling-server/server.ts';
+import { nobleCrypto } from '../../src/base/crypto.ts';
 import { button, come, notice, unfold } from './access-screens.ts';
-import { axeSource, faultsOf } from './axe.ts';
-import { deviceOf, linkOf, lockStateOf, lockWithout, worksUnder } from './locked.ts';
-import { releasedPath } from './released/unpack.ts';
-import { freePort } from './server.ts';
-import { expect, test } from './test.ts';
-import { PeerProcess } from './vault-process.ts';
-import { Writer } from './writer.ts';
+import { axeSource, faultsOf } from '../support/axe.ts';
+import { deviceOf, linkOf, lockStateOf, lockWithout, worksUnder } from './rotation.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { freePort } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
+import { PeerProcess } from '../storage/vault-process.ts';
+import { Writer } from '../support/writer.ts';
 
 const secret = 'hunter2';
 const soon = { timeout: 60_000 };
@@ -215,7 +215,7 @@ for (const change of ['an erasure', 'a lock by another admin'])
         await before.append(' on Friday');
         await before.kept();
         await app.close();
-        app = await serve(join(import.meta.dirname, '..', 'dist'));
+        app = await serve(join(import.meta.dirname, '..', '..', 'dist'));
         await before.page.reload();
         await expect(ana.editor).toHaveText('Choir on Friday', soon);
         await expect(notice(before)).toContainText(change === 'an erasure' ? 'Ana erased' : 'Bo changed');

@@ -1,8 +1,8 @@
 /** Reading links, new links and offers, through the screens alone. */
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import { createSignalingServer } from '../signaling-server/server.ts';
-import { encodeLinkFragment } from '../src/base/space-keys.ts';
+import { createSignalingServer } from '../../signaling-server/server.ts';
+import { encodeLinkFragment } from '../../src/base/space-keys.ts';
 import {
   askToRemove,
   button,
@@ -13,10 +13,10 @@ import {
   takeLink,
   turnOnReading,
 } from './access-screens.ts';
-import { releasedPath } from './released/unpack.ts';
-import { freePort } from './server.ts';
-import { expect, test } from './test.ts';
-import { openShareOptions, type Writer } from './writer.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { freePort } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
+import { openShareOptions, type Writer } from '../support/writer.ts';
 
 test('a reading link shows the page as it is written, and nothing to write with @rest', async ({
   browser,
@@ -195,7 +195,7 @@ test(
       await expect(bo.page.getByRole('heading', { name: 'Made by a newer version' })).toBeVisible();
 
       await app.close();
-      app = await serve(join(import.meta.dirname, '..', 'dist'));
+      app = await serve(join(import.meta.dirname, '..', '..', 'dist'));
       await bo.page.reload();
       await expect(notice(bo)).toContainText('Ana turned on reading links.');
       for (const writer of [ana, bo]) {

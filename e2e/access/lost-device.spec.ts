@@ -1,9 +1,9 @@
 /** Reporting a lost or stolen device, and going on without it, through the screens. */
 import type { Page } from '@playwright/test';
-import { decodeRequest } from '../src/mailbox/messages.ts';
+import { decodeRequest } from '../../src/services/mailbox/messages.ts';
 import { askToRemove, button, come, notice, pressAndFollow, takeLink } from './access-screens.ts';
-import { axeSource, faultsOf } from './axe.ts';
-import { lockWithout } from './locked.ts';
+import { axeSource, faultsOf } from '../support/axe.ts';
+import { lockWithout } from './rotation.ts';
 import {
   closeDialog,
   enter,
@@ -17,8 +17,8 @@ import {
   switchMailboxOn,
   toSettings,
 } from './recovery-screens.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 test('[LOCK37] [LOCK40] a stolen founder’s device leaves two spaces in one step @slow', async ({
   browser,

@@ -1,15 +1,15 @@
 /** A pupil makes mischief with the app's own buttons, and the teacher puts it right. */
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { createSignalingServer } from '../signaling-server/server.ts';
+import { createSignalingServer } from '../../signaling-server/server.ts';
 import { askToRemove, button, come, notice, person, pressAndFollow } from './access-screens.ts';
-import { axeSource, faultsOf } from './axe.ts';
-import { Booker } from './booking.ts';
-import { besideRelease } from './released/beside-release.ts';
-import { releasedPath } from './released/unpack.ts';
-import { freePort } from './server.ts';
-import { expect, test } from './test.ts';
-import { allEqual, type Writer } from './writer.ts';
+import { axeSource, faultsOf } from '../support/axe.ts';
+import { Booker } from '../bookings/booking.ts';
+import { besideRelease } from '../released/beside-release.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { freePort } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
+import { allEqual, type Writer } from '../support/writer.ts';
 
 const rail = ({ page }: Writer) => page.getByRole('navigation', { name: 'Documents' });
 const go = (writer: Writer, name: string) => rail(writer).getByRole('link', { name }).click();

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import type { Browser } from '@playwright/test';
 import { button, come, notice, person } from './access-screens.ts';
-import { lockWithout } from './locked.ts';
+import { lockWithout } from './rotation.ts';
 import {
   closeDialog,
   enter,
@@ -15,9 +15,9 @@ import {
   switchMailboxOn,
   toSettings,
 } from './recovery-screens.ts';
-import { releasedPath } from './released/unpack.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 test('[LOCK25] the founder makes an admin, who removes somebody @slow', async ({ browser, server }) => {
   const [ana, link] = await found(browser, server.url, 'Ana', 'Choir');

@@ -2,8 +2,8 @@
 import { mkdir } from 'node:fs/promises';
 import type { Browser, Page } from '@playwright/test';
 import { askToRemove, button, come, notice, person, pressAndFollow, takeLink } from './access-screens.ts';
-import { expect, test, type StartServer } from './test.ts';
-import { Writer } from './writer.ts';
+import { expect, test, type StartServer } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 export const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 export const closeDialog = (page: Page) =>

@@ -3,11 +3,11 @@ import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext, Page } from '@playwright/test';
-import { startLeashedPeer } from '../headless/leashed.testing.ts';
-import { chromium } from './browsers.ts';
-import { linkOf, lockStateOf, lockWithout, worksUnder } from './locked.ts';
-import { expect, test } from './test.ts';
-import { allEqual, Writer } from './writer.ts';
+import { startLeashedPeer } from '../../headless/leashed.testing.ts';
+import { chromium } from '../support/browsers.ts';
+import { linkOf, lockStateOf, lockWithout, worksUnder } from './rotation.ts';
+import { expect, test } from '../support/test.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 declare global {
   var openedAs: string | undefined;

@@ -1,8 +1,8 @@
 /** Locks through the session, for tests of what is behind the screens. */
 import { expect } from '@playwright/test';
-import type { DeviceId } from '../src/base/ids.ts';
-import type { LockState } from '../src/space/locks/locks.ts';
-import type { Writer } from './writer.ts';
+import type { DeviceId } from '../../src/base/ids.ts';
+import type { LockState } from '../../src/space/access/api.ts';
+import type { Writer } from '../support/writer.ts';
 
 /** Undefined while the page is loading. */
 export function lockStateOf({ page }: Writer): Promise<LockState | undefined> {

@@ -1,10 +1,10 @@
 /** Booking several slots together: all or none. */
-import { createSignalingServer } from '../signaling-server/server.ts';
+import { createSignalingServer } from '../../signaling-server/server.ts';
 import { Booker, bookers, errorsOf, leaderOf, split } from './booking.ts';
-import { releasedPath } from './released/unpack.ts';
-import { freePort } from './server.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { freePort } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 async function choose({ page }: Booker, slots: readonly string[]): Promise<void> {
   await page.getByRole('button', { name: 'Choose several…' }).click();

@@ -1,8 +1,8 @@
 /** A booking sheet as a person uses it, and the group behind it as a test looks at it. */
 import { expect, type Browser, type Page } from '@playwright/test';
-import type { GroupView } from '../src/replica/group/view.ts';
+import type { GroupView } from '../../src/replica/raft-group/view.ts';
 import { soonStable } from './group-tuning.ts';
-import { Writer } from './writer.ts';
+import { Writer } from '../support/writer.ts';
 
 const rail = (page: Page) => page.getByRole('navigation', { name: 'Documents' });
 

@@ -1,8 +1,8 @@
 /** Bookings: what must be decided once, by a group of devices that come and go. */
 import { Booker, bookers, errorsOf, five, leaderOf, sidesOf, split } from './booking.ts';
 import { soonStable } from './group-tuning.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 test('five devices, three of which decide, are split: the same slot booked on both sides is confirmed once, where two of the three are; the others keep a wish', async ({
   browser,

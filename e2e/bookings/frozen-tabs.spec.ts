@@ -1,13 +1,13 @@
 /** Real tabs that are hidden and then frozen, as on a phone. */
 import type { BrowserContext, Page } from '@playwright/test';
-import { createSignalingServer } from '../signaling-server/server.ts';
+import { createSignalingServer } from '../../signaling-server/server.ts';
 import { Booker } from './booking.ts';
-import { chromium } from './browsers.ts';
-import { startChromium } from './puppets.ts';
-import { releasedPath } from './released/unpack.ts';
-import { freePort } from './server.ts';
-import { expect, test as base } from './test.ts';
-import { Writer } from './writer.ts';
+import { chromium } from '../support/browsers.ts';
+import { startChromium } from '../support/puppets.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { freePort } from '../support/server.ts';
+import { expect, test as base } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 const test = base.extend<{ phone: BrowserContext }>({
   // The pages of Playwright's own browser always count as visible, and a visible page cannot be frozen.

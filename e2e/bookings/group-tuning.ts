@@ -1,6 +1,6 @@
 /** Voters are chosen sooner than people would want it, and the rest is as it ships. */
 import type { BrowserContext } from '@playwright/test';
-import type { GroupTuning } from '../src/replica/group/config.ts';
+import type { GroupTuning } from '../../src/replica/raft-group/config.ts';
 
 declare global {
   var peerloomGroupTuning: ((tuning: GroupTuning) => GroupTuning) | undefined;

@@ -2,12 +2,12 @@
  * What five real tabs asked and were told, while the network was cut and the leader killed, checked
  * as a history.
  */
-import { check } from '../src/consistency/linearizability/check.ts';
-import { casModel } from '../src/consistency/linearizability/models/compare-and-set.ts';
+import { check } from '../../src/toolkit/consistency/linearizability/check.ts';
+import { casModel } from '../../src/toolkit/consistency/linearizability/models/compare-and-set.ts';
 import { bookers, errorsOf, five, sidesOf, split } from './booking.ts';
 import { historyOf, stop, toldTo, work } from './recorded.ts';
-import { expect, test } from './test.ts';
-import type { ReplicaId } from '../src/base/ids.ts';
+import { expect, test } from '../support/test.ts';
+import type { ReplicaId } from '../../src/base/ids.ts';
 
 test(
   'what five tabs booked and swapped, through a cut and the kill of the leader, can have happened one after the other; with one booking confirmed twice it cannot',

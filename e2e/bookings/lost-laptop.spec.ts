@@ -3,14 +3,14 @@
  * others.
  */
 import type { Route } from '@playwright/test';
-import { createSignalingServer } from '../signaling-server/server.ts';
+import { createSignalingServer } from '../../signaling-server/server.ts';
 import { Booker, bookers, errorsOf } from './booking.ts';
-import { releasedPath } from './released/unpack.ts';
-import { freePort } from './server.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
-import type { DocumentId } from '../src/base/ids.ts';
-import { linkOf, lockWithout, worksUnder } from './locked.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { freePort } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
+import type { DocumentId } from '../../src/base/ids.ts';
+import { linkOf, lockWithout, worksUnder } from '../access/rotation.ts';
 
 /** Both say that they are one person's. */
 async function sayTheSame(phone: Booker, laptop: Booker): Promise<void> {
@@ -112,7 +112,7 @@ test('a question that is asked before the device has joined the group arrives al
   // A slow network: the code that joins the group arrives only after the question was asked.
   const context = await browser.newContext();
   const held: Route[] = [];
-  await context.route('**/assets/agreement-*.js', route => void held.push(route));
+  await context.route('**/assets/raft-group-*.js', route => void held.push(route));
   const phone = await Writer.open(context, await laptop.shareLink(), 'Phone');
   await phone.page.getByRole('button', { name: 'Laptop: more' }).click();
   await phone.page.getByRole('menuitem', { name: 'This is my other device…' }).click();

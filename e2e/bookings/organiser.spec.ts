@@ -1,11 +1,11 @@
 /** What an organiser does on the second try. With PEERLOOM_SHOTS=DIR each screen is saved there. */
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { attach, sample } from './attached.ts';
-import { axeSource, faultsOf } from './axe.ts';
+import { attach, sample } from '../documents/attached.ts';
+import { axeSource, faultsOf } from '../support/axe.ts';
 import { Booker } from './booking.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 const options = { timezoneId: 'Europe/Berlin', reducedMotion: 'reduce', serviceWorkers: 'block' } as const;
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });

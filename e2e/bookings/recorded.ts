@@ -2,9 +2,12 @@
  * What tabs asked of their group and were told, written down in the tabs themselves, as one history
  * for the checker.
  */
-import type { History } from '../src/consistency/linearizability/operation.ts';
-import type { CasInput, CasOutput } from '../src/consistency/linearizability/models/compare-and-set.ts';
-import { HistoryRecorder } from '../src/consistency/linearizability/recorder.ts';
+import type { History } from '../../src/toolkit/consistency/linearizability/operation.ts';
+import type {
+  CasInput,
+  CasOutput,
+} from '../../src/toolkit/consistency/linearizability/models/compare-and-set.ts';
+import { HistoryRecorder } from '../../src/toolkit/consistency/linearizability/recorder.ts';
 import type { Booker } from './booking.ts';
 
 /** Times are the machine's, which all tabs share. */

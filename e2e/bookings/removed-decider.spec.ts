@@ -1,8 +1,8 @@
 /** Bookings go on when the device that decides them is removed. */
 import { Booker, bookers, errorsOf } from './booking.ts';
-import { linkOf, lockWithout } from './locked.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { linkOf, lockWithout } from '../access/rotation.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 test('[AGREE28] Eli’s device decides and is removed: what was confirmed stays so, and more is confirmed @slow', async ({
   browser,

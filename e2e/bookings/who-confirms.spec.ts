@@ -11,8 +11,8 @@ import {
   member,
   memberOf12,
   phone,
-} from './guest-screens.ts';
-import { expect, test } from './test.ts';
+} from '../guests/guest-screens.ts';
+import { expect, test } from '../support/test.ts';
 
 async function hallOf(ana: Booker): Promise<string> {
   await ana.makeSheet('Hall');

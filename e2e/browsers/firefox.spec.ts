@@ -8,15 +8,15 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'puppeteer-core';
-import type { DocumentId } from '../src/base/ids.ts';
-import { decodeLinkFragment } from '../src/base/space-keys.ts';
-import { Booker } from './booking.ts';
-import { networkEvent, pull } from './levers.ts';
-import { allowPageError } from './page-errors.ts';
-import { PuppetWriter, startFirefox } from './puppets.ts';
-import { allTheSame, clothOf, connectedOf, everything, tabOf } from './tab.ts';
-import { expect, needs, test } from './test.ts';
-import { Writer, allEqual } from './writer.ts';
+import type { DocumentId } from '../../src/base/ids.ts';
+import { decodeLinkFragment } from '../../src/base/space-keys.ts';
+import { Booker } from '../bookings/booking.ts';
+import { networkEvent, pull } from '../network/levers.ts';
+import { allowPageError } from '../support/page-errors.ts';
+import { PuppetWriter, startFirefox } from '../support/puppets.ts';
+import { allTheSame, clothOf, connectedOf, everything, tabOf } from '../support/tab.ts';
+import { expect, needs, test } from '../support/test.ts';
+import { Writer, allEqual } from '../support/writer.ts';
 
 /** Firefox reports a request that fails as an error of the page. */
 const serverIsDown = /can’t establish a connection to the server|Failed to load ‘\S+\/icon-192\.png’/;

@@ -1,7 +1,7 @@
 /** Safari's engine beside Chromium. */
-import { expect, needs, test } from './test.ts';
+import { expect, needs, test } from '../support/test.ts';
 import { WebKit } from './webkit.ts';
-import { Writer } from './writer.ts';
+import { Writer } from '../support/writer.ts';
 
 test('WebKit opens a space, writes, reloads, and syncs over the relay @slow', async ({ browser, server }) => {
   needs('webkit2gtk-driver', 'xvfb');

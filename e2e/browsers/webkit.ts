@@ -7,11 +7,11 @@ import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathOf } from '../scripts/programs.mjs';
-import { reportPageError } from './page-errors.ts';
-import { freePort, listens } from './server.ts';
-import { expect } from './test.ts';
-import './writer.ts';
+import { pathOf } from '../../scripts/programs.mjs';
+import { reportPageError } from '../support/page-errors.ts';
+import { freePort, listens } from '../support/server.ts';
+import { expect } from '../support/test.ts';
+import '../support/writer.ts';
 
 declare global {
   var uncaught: string[] | undefined;

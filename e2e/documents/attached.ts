@@ -2,8 +2,8 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
-import { expect } from './test.ts';
-import type { Writer } from './writer.ts';
+import { expect } from '../support/test.ts';
+import type { Writer } from '../support/writer.ts';
 
 export interface Sample {
   readonly name: string;

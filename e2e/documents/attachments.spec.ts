@@ -1,8 +1,8 @@
 /** Files of any kind: attached in one browser, kept by several. */
 import type { Browser, BrowserContext } from '@playwright/test';
 import { strToU8, unzipSync, zipSync } from 'fflate';
-import { createSignalingServer } from '../signaling-server/server.ts';
-import { askToRemove } from './access-screens.ts';
+import { createSignalingServer } from '../../signaling-server/server.ts';
+import { askToRemove } from '../access/access-screens.ts';
 import {
   attach,
   boxOf,
@@ -19,12 +19,12 @@ import {
   sound,
   statusOf,
 } from './attached.ts';
-import { linkOf, lockWithout, worksUnder } from './locked.ts';
-import { releasedPath } from './released/unpack.ts';
-import { freePort } from './server.ts';
-import { expect, test } from './test.ts';
-import { withoutWebRtc } from './without-webrtc.ts';
-import { allEqual, Writer } from './writer.ts';
+import { linkOf, lockWithout, worksUnder } from '../access/rotation.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { freePort } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
+import { withoutWebRtc } from '../network/without-webrtc.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 const MB = 1e6;
 const open = async (browser: Browser, url: string, name: string): Promise<Writer> =>

@@ -1,9 +1,9 @@
 /** Many documents in a space: made, named, ordered and edited by two people, together and apart. */
 import type { Browser, Page } from '@playwright/test';
-import type { AppServer } from './server.ts';
-import { Keys } from './keys.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import type { AppServer } from '../support/server.ts';
+import { Keys } from '../support/keys.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 async function two(server: AppServer, browser: Browser): Promise<{ ana: Writer; bo: Writer }> {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');

@@ -2,9 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Download, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { Keys } from './keys.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { Keys } from '../support/keys.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 const page1 = `# Ferry notes
 

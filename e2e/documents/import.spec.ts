@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
-import { notionExport, obsidianVault } from '../src/app/intake/exports-of-others.testing.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { notionExport, obsidianVault } from '../../src/app/import/exports-of-others.testing.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 let folder: string;
 test.beforeAll(async () => {

@@ -4,11 +4,11 @@
  * The test finds fields and menus by role, so a new line in kinds.ts is all that a kind needs.
  */
 import type { Locator, Page } from '@playwright/test';
-import { commitSeed } from '../scripts/commit.mjs';
-import { documentKinds, kinds } from '../src/app/documents/by-kind.ts';
-import { SeededRandom } from '../src/base/random.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { commitSeed } from '../../scripts/commit.mjs';
+import { documentKinds, kinds } from '../../src/app/documents/by-kind.ts';
+import { SeededRandom } from '../../src/base/random.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 const seed = String(commitSeed());
 const rounds = Number(process.env.PEERLOOM_ROUNDS ?? 3);

@@ -1,9 +1,9 @@
 /** The random user (docs/testing.md) on five real peers, with reloads and the network switch. */
 import fc from 'fast-check';
-import { runSeed } from '../src/app/testing/random-user/run-story.ts';
-import { Stories } from '../src/app/testing/random-user/story.ts';
+import { runSeed } from '../../src/app/testing/random-user/run-story.ts';
+import { Stories } from '../../src/app/testing/random-user/story.ts';
 import { realPeers } from './random-user/real-peers.ts';
-import { expect, test } from './test.ts';
+import { expect, test } from '../support/test.ts';
 
 const stories = new Stories('all', fc.constant(5));
 const shrinks = process.env.PEERLOOM_SHRINK !== undefined;

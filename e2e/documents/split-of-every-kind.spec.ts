@@ -2,9 +2,9 @@
  * Five peers, split 2 | 3, who edit each kind of document on both sides: once healed all of it is
  * the same on every screen, and so is its cloth.
  */
-import { allTheSame, clothOf, everything, tabOf } from './tab.ts';
-import { expect, test } from './test.ts';
-import { Writer, allEqual } from './writer.ts';
+import { allTheSame, clothOf, everything, tabOf } from '../support/tab.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer, allEqual } from '../support/writer.ts';
 
 const names = ['Ana', 'Bo', 'Cleo', 'Dev', 'Eli'];
 const small = { viewport: { width: 960, height: 600 } };

@@ -1,6 +1,6 @@
 /** The browser's own clipboard, between two spaces and a page that means harm. */
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 const hostile = `<style>p{background:url(https://example.org/style.png)}</style><h2 style="color:red" onclick="harmed=1">Plan</h2><p><span style="font-weight:700">bold</span> <a href="javascript:harmed=2">run</a></p><img src="https://example.org/far.png" alt="Far"><img src="https://example.org/pixel.gif" width="1" height="1"><img src=x onerror="harmed=3"><script>harmed=4</script>`;
 

@@ -2,8 +2,8 @@
  * Comments between two browsers: they stand on words, travel like any edit, also what was said
  * offline, and come back with undone text.
  */
-import { expect, test } from './test.ts';
-import { Writer, allEqual } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer, allEqual } from '../support/writer.ts';
 
 test('comments stand on their words through edits of both sides, offline, and an undo @rest', async ({
   browser,

@@ -1,6 +1,6 @@
 /** What people are used to from other editors: undo that outlives a reload, links, copies. */
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 test('what was written before a reload can still be undone, around what others wrote @slow', async ({
   browser,

@@ -2,8 +2,8 @@
  * Following a person: one's view goes after their caret, from document to document, until one goes
  * one's own way.
  */
-import { expect, test } from './test.ts';
-import { Writer, allEqual } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer, allEqual } from '../support/writer.ts';
 
 test('one follows a caret through a long page and into another, and typing ends it @rest', async ({
   browser,

@@ -2,8 +2,8 @@
  * Looking back: every moment is what the page said then, no matter who wrote it, and what is
  * restored travels as an edit.
  */
-import { expect, test } from './test.ts';
-import { allEqual, Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 test('scrubbing shows the recorded snapshots with their authors, and a restore travels @rest', async ({
   browser,

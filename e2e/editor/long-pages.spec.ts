@@ -1,6 +1,6 @@
 /** Pages without an empty line, in every view. */
-import { expect, test } from './test.ts';
-import { button, main, makeLink, member, phone } from './guest-screens.ts';
+import { expect, test } from '../support/test.ts';
+import { button, main, makeLink, member, phone } from '../guests/guest-screens.ts';
 
 const wordsPerLine = 20;
 const reportOf = (words: number): string =>

@@ -3,9 +3,9 @@
  * harm.
  */
 import type { Browser, Page } from '@playwright/test';
-import type { AppServer } from './server.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import type { AppServer } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 

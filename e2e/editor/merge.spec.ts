@@ -2,8 +2,8 @@
  * After a stretch apart: one line that stands in nobody's way, and behind it what was merged, of
  * which either side can be taken back.
  */
-import { expect, test } from './test.ts';
-import { Writer, allEqual } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer, allEqual } from '../support/writer.ts';
 
 test('back from offline it is said what was merged; one side’s words can go and come back, and no others with them @rest', async ({
   browser,

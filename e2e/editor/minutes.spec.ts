@@ -1,8 +1,8 @@
 /** Writing without knowing Markdown, and what two people see when they change the same thing. */
 import type { Locator } from '@playwright/test';
-import { Keys } from './keys.ts';
-import { expect, test } from './test.ts';
-import { Writer, allEqual } from './writer.ts';
+import { Keys } from '../support/keys.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer, allEqual } from '../support/writer.ts';
 
 const phone = { viewport: { width: 390, height: 500 }, hasTouch: true, isMobile: true };
 

@@ -1,6 +1,6 @@
 /** Writing on a phone, whose keyboard takes half of the window. */
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 test('above the keyboard, the status bar makes way and the whole toolbar fits @rest', async ({
   browser,

@@ -1,12 +1,12 @@
 /** Shared tables in real browsers: through reloads, Review and an erasure, and beside tabs of released versions. */
-import { commitSeed } from '../scripts/commit.mjs';
-import { createSignalingServer } from '../signaling-server/server.ts';
-import { SeededRandom } from '../src/base/random.ts';
-import { releasedPath } from './released/unpack.ts';
-import { freePort } from './server.ts';
-import { expect, test } from './test.ts';
-import { Writer, allEqual } from './writer.ts';
-import { unfold } from './access-screens.ts';
+import { commitSeed } from '../../scripts/commit.mjs';
+import { createSignalingServer } from '../../signaling-server/server.ts';
+import { SeededRandom } from '../../src/base/random.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { freePort } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer, allEqual } from '../support/writer.ts';
+import { unfold } from '../access/access-screens.ts';
 
 const costs =
   '# Costs\n\n| Item | Cost | Who |\n| --- | --- | --- |\n| Nets | 120 | Ana |\n| Rope | 15 | Bo |\n| Paint | 40 | Cy |\n\nEnd';

@@ -1,9 +1,9 @@
 /** People who type at the same time (docs/testing.md), in browsers of their own and in real time. */
-import { runScenario } from '../src/app/testing/random-user/run-scenario.ts';
-import { realPeers } from './random-user/real-peers.ts';
-import { expect, test } from './test.ts';
-import { besideRelease } from './released/beside-release.ts';
-import { type Writer, allEqual } from './writer.ts';
+import { runScenario } from '../../src/app/testing/random-user/run-scenario.ts';
+import { realPeers } from '../documents/random-user/real-peers.ts';
+import { expect, test } from '../support/test.ts';
+import { besideRelease } from '../released/beside-release.ts';
+import { type Writer, allEqual } from '../support/writer.ts';
 
 for (let seed = 1; seed <= 20; seed++)
   test(

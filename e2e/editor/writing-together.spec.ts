@@ -1,6 +1,6 @@
 /** The six things a person can do (README), in real Chromium over real WebRTC. */
-import { expect, test } from './test.ts';
-import { allEqual, Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 // This file is played last: as one piece it would leave the other workers idle.

@@ -2,8 +2,8 @@
  * Twenty leaders are killed, one after the other, each in the middle of a booking. What is printed
  * goes into docs/testing.md.
  */
-import { bookers, leaderOf, type Booker } from '../booking.ts';
-import { expect, test } from '../test.ts';
+import { bookers, leaderOf, type Booker } from '../bookings/booking.ts';
+import { expect, test } from '../support/test.ts';
 
 const kills = Number(process.env.PEERLOOM_KILLS ?? 20);
 const electionTimeoutMs = 1250;

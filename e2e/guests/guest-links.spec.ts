@@ -4,14 +4,14 @@ import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { createSignalingServer } from '../signaling-server/server.ts';
-import { GuestClient } from '../src/guests/client.ts';
-import { decodeFragment } from '../src/guests/keys.ts';
-import { aesGcm } from '../src/space/web/aes-gcm.ts';
-import { requestOf } from '../src/space/web/mailbox-http.ts';
-import { nobleCurves } from '../src/sync/locks/noble-curves.ts';
-import { askToRemove, pressAndFollow, unfold } from './access-screens.ts';
-import { Booker } from './booking.ts';
+import { createSignalingServer } from '../../signaling-server/server.ts';
+import { GuestClient } from '../../src/guests/client.ts';
+import { decodeFragment } from '../../src/services/guest-links/keys.ts';
+import { aesGcm } from '../../src/space/web/aes-gcm.ts';
+import { requestOf } from '../../src/space/web/mailbox-http.ts';
+import { nobleCurves } from '../../src/sync/access/noble-curves.ts';
+import { askToRemove, pressAndFollow, unfold } from '../access/access-screens.ts';
+import { Booker } from '../bookings/booking.ts';
 import {
   ask,
   askOnReleasedPage,
@@ -27,11 +27,11 @@ import {
   ownBookings,
   phone,
 } from './guest-screens.ts';
-import { releasedPath } from './released/unpack.ts';
-import { freePort } from './server.ts';
-import { expect, test as base } from './test.ts';
-import { Writer } from './writer.ts';
-import type { PollContent } from '../src/guests/view.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { freePort } from '../support/server.ts';
+import { expect, test as base } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
+import type { PollContent } from '../../src/services/guest-links/view.ts';
 
 const test = base.extend<{ folder: string }>({
   // An automatic fixture is set up first, so the folder is removed after the servers have stopped.

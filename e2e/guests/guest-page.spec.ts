@@ -18,9 +18,9 @@ import {
   phone,
   slot,
 } from './guest-screens.ts';
-import { releasedPath } from './released/unpack.ts';
-import { expect, test } from './test.ts';
-import { openShareOptions } from './writer.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { expect, test } from '../support/test.ts';
+import { openShareOptions } from '../support/writer.ts';
 
 const dialog = (page: Page) => page.getByRole('dialog');
 const iPhone =

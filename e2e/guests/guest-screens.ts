@@ -1,12 +1,12 @@
 /** Members and guests, as the tests of guest links drive them. With PEERLOOM_SHOTS=DIR each screen is saved there. */
 import { join } from 'node:path';
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
-import { takeLink } from './access-screens.ts';
-import { axeSource, faultsOf } from './axe.ts';
-import { Booker } from './booking.ts';
-import { expect } from './test.ts';
-import { openShareOptions, Writer } from './writer.ts';
-import { releasedPath } from './released/unpack.ts';
+import { takeLink } from '../access/access-screens.ts';
+import { axeSource, faultsOf } from '../support/axe.ts';
+import { Booker } from '../bookings/booking.ts';
+import { expect } from '../support/test.ts';
+import { openShareOptions, Writer } from '../support/writer.ts';
+import { releasedPath } from '../released/unpack.ts';
 
 const berlin = { timezoneId: 'Europe/Berlin', reducedMotion: 'reduce' } as const;
 export const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });

@@ -15,7 +15,7 @@ import {
   ownBookings,
   phone,
 } from './guest-screens.ts';
-import { expect, test } from './test.ts';
+import { expect, test } from '../support/test.ts';
 
 const teachers = ['Ms Lind', 'Mr Okoye', 'Dr Weiß', 'Mx Tran'];
 const dialog = (page: Page) => page.getByRole('dialog');

@@ -2,11 +2,11 @@
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { randomBytes } from 'node:crypto';
-import { GuestClient } from '../src/guests/client.ts';
-import { decodeFragment } from '../src/guests/keys.ts';
-import { aesGcm } from '../src/space/web/aes-gcm.ts';
-import { requestOf } from '../src/space/web/mailbox-http.ts';
-import { nobleCurves } from '../src/sync/locks/noble-curves.ts';
+import { GuestClient } from '../../src/guests/client.ts';
+import { decodeFragment } from '../../src/services/guest-links/keys.ts';
+import { aesGcm } from '../../src/space/web/aes-gcm.ts';
+import { requestOf } from '../../src/space/web/mailbox-http.ts';
+import { nobleCurves } from '../../src/sync/access/noble-curves.ts';
 import {
   askOnReleasedPage,
   button,
@@ -19,8 +19,8 @@ import {
   memberOf12,
   phone,
 } from './guest-screens.ts';
-import { releasedPath } from './released/unpack.ts';
-import { expect, test } from './test.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { expect, test } from '../support/test.ts';
 
 /** Four times a day. */
 async function addDays(page: Page, firstDay: string, lastDay: string, count: number): Promise<void> {

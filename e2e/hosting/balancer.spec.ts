@@ -1,9 +1,9 @@
 /** examples/hosting/balancer.Caddyfile in front of two servers. */
-import { Harness, alice } from '../signaling-server/harness.ts';
-import { MailboxFolder } from '../signaling-server/mailboxes/folder.ts';
-import { Mailboxes } from '../signaling-server/mailboxes/mailboxes.ts';
+import { Harness, alice } from '../../signaling-server/harness.ts';
+import { MailboxFolder } from '../../signaling-server/mailboxes/folder.ts';
+import { Mailboxes } from '../../signaling-server/mailboxes/mailboxes.ts';
 import { Proxy } from './proxies.ts';
-import { expect, needs, test } from './test.ts';
+import { expect, needs, test } from '../support/test.ts';
 
 test.use({ ignoreHTTPSErrors: true });
 

@@ -4,15 +4,15 @@ import { once } from 'node:events';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
-import { button, takeLink } from './access-screens.ts';
-import { Booker } from './booking.ts';
-import { Cables, whyNoCables } from './cables.ts';
-import { packedProject } from './packed-project.ts';
+import { button, takeLink } from '../access/access-screens.ts';
+import { Booker } from '../bookings/booking.ts';
+import { Cables, whyNoCables } from '../network/cables.ts';
+import { packedProject } from '../library/packed-project.ts';
 import { Proxy } from './proxies.ts';
-import { press, toSettings } from './recovery-screens.ts';
-import { freePort } from './server.ts';
-import { expect, needs, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { press, toSettings } from '../access/recovery-screens.ts';
+import { freePort } from '../support/server.ts';
+import { expect, needs, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 const phone = {
   viewport: { width: 390, height: 760 },

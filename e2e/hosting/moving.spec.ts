@@ -4,11 +4,11 @@ import { createServer, request } from 'node:http';
 import { connect, type AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream';
 import type { Browser } from '@playwright/test';
-import { pressAndFollow } from './access-screens.ts';
-import { Booker } from './booking.ts';
-import { enter, press, serveMailboxes, switchMailboxOn, toSettings } from './recovery-screens.ts';
-import { expect, test as base } from './test.ts';
-import { Writer } from './writer.ts';
+import { pressAndFollow } from '../access/access-screens.ts';
+import { Booker } from '../bookings/booking.ts';
+import { enter, press, serveMailboxes, switchMailboxOn, toSettings } from '../access/recovery-screens.ts';
+import { expect, test as base } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 /** `url` is the proxy's, and `direct` the server's own. */
 interface Front {

@@ -2,11 +2,11 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream';
-import { NatsServer } from '../signaling-server/nats/nats-server.testing.ts';
-import type { AppServer } from './server.ts';
-import { expect, needs, test } from './test.ts';
-import { withoutWebRtc } from './without-webrtc.ts';
-import { allEqual, Writer } from './writer.ts';
+import { NatsServer } from '../../signaling-server/nats/nats-server.testing.ts';
+import type { AppServer } from '../support/server.ts';
+import { expect, needs, test } from '../support/test.ts';
+import { withoutWebRtc } from '../network/without-webrtc.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 async function healthOf({ url }: AppServer) {
   const response = await fetch(`${url}/healthz`);

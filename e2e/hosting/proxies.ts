@@ -7,8 +7,8 @@ import { once } from 'node:events';
 import { chmod, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathOf } from '../scripts/programs.mjs';
-import { freePort, listens } from './server.ts';
+import { pathOf } from '../../scripts/programs.mjs';
+import { freePort, listens } from '../support/server.ts';
 
 export interface Certificate {
   readonly cert: string;

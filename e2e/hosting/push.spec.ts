@@ -1,13 +1,13 @@
 /** Web Push in Firefox, whose push service is a mock on loopback. Subscription and decryption are the browser's own. */
-import { Mailboxes } from '../signaling-server/mailboxes/mailboxes.ts';
-import { startPushService } from '../signaling-server/push/push-service.testing.ts';
-import { Ringer } from '../signaling-server/push/ringer.ts';
-import { createSignalingServer } from '../signaling-server/server.ts';
-import { come } from './access-screens.ts';
-import { Booker } from './booking.ts';
-import { PuppetWriter, startFirefox } from './puppets.ts';
-import { press } from './recovery-screens.ts';
-import { expect, needs, test } from './test.ts';
+import { Mailboxes } from '../../signaling-server/mailboxes/mailboxes.ts';
+import { startPushService } from '../../signaling-server/push/push-service.testing.ts';
+import { Ringer } from '../../signaling-server/push/ringer.ts';
+import { createSignalingServer } from '../../signaling-server/server.ts';
+import { come } from '../access/access-screens.ts';
+import { Booker } from '../bookings/booking.ts';
+import { PuppetWriter, startFirefox } from '../support/puppets.ts';
+import { press } from '../access/recovery-screens.ts';
+import { expect, needs, test } from '../support/test.ts';
 
 /** As on a slow line: the tab has written its bells, and still waits for the server when it closes. */
 const stallUploads = ({ page }: PuppetWriter) =>

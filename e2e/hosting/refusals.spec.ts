@@ -1,13 +1,13 @@
 /** What a person sees when a limit or a push service says no. The browser's subscription is a stand-in, and the service a mock on loopback. */
 import type { Page } from '@playwright/test';
-import { alice, Harness } from '../signaling-server/harness.ts';
-import { Mailboxes } from '../signaling-server/mailboxes/mailboxes.ts';
-import { startPushService } from '../signaling-server/push/push-service.testing.ts';
-import { Ringer } from '../signaling-server/push/ringer.ts';
-import { Booker } from './booking.ts';
-import { press } from './recovery-screens.ts';
-import { expect, test } from './test.ts';
-import { openShareOptions, Writer } from './writer.ts';
+import { alice, Harness } from '../../signaling-server/harness.ts';
+import { Mailboxes } from '../../signaling-server/mailboxes/mailboxes.ts';
+import { startPushService } from '../../signaling-server/push/push-service.testing.ts';
+import { Ringer } from '../../signaling-server/push/ringer.ts';
+import { Booker } from '../bookings/booking.ts';
+import { press } from '../access/recovery-screens.ts';
+import { expect, test } from '../support/test.ts';
+import { openShareOptions, Writer } from '../support/writer.ts';
 
 const harness = new Harness({ distDir: 'dist' });
 test.afterEach(() => harness.stop());

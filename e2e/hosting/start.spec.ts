@@ -6,11 +6,11 @@ import { get } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { WebSocket } from 'ws';
-import { signalingPath } from '../src/net/signaling.ts';
+import { signalingPath } from '../../src/net/signaling.ts';
 import { selfSigned } from './self-signed.ts';
-import { freePort } from './server.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { freePort } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 class Started {
   readonly #process: ChildProcess;

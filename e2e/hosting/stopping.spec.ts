@@ -7,9 +7,9 @@ import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { encodeLinkFragment } from '../src/base/space-keys.ts';
-import { freePort } from './server.ts';
-import { expect, test } from './test.ts';
+import { encodeLinkFragment } from '../../src/base/space-keys.ts';
+import { freePort } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
 
 const answers = (port: number) =>
   fetch(`http://127.0.0.1:${String(port)}/healthz`).then(

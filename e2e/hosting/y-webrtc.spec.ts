@@ -6,9 +6,9 @@
  */
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
-import { median } from '../bench/report.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { median } from '../../bench/report.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 import { serveApp } from './y-webrtc/app.ts';
 import { faults } from './y-webrtc/faults.ts';
 

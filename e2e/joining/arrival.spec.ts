@@ -3,8 +3,8 @@
  * browser that will not do.
  */
 import type { BrowserContext, Page } from '@playwright/test';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 const title = (page: Page) => page.getByRole('heading', { level: 1 });
 const editorOf = (page: Page) => page.getByRole('textbox', { name: 'Page' });

@@ -1,8 +1,8 @@
 /** What a newcomer meets first: starting with a poll, Share, the name prompt, and joining. */
 import type { Browser, Page } from '@playwright/test';
-import { allowPageError } from './page-errors.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { allowPageError } from '../support/page-errors.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const prompt = (page: Page) => page.getByRole('form', { name: 'What should others call you?' });

@@ -1,10 +1,10 @@
 /** What a guest's first text waits for, counted in requests. `npm run bench -- lines` has the times. */
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 /** Everything else stays unanswered. */
 const needed =
-  /\/(?:s|mailbox|(?:first|rolldown-runtime|shell|document-engine|links|peer-network|editor|common|tab-history|local-mailbox|courier\.worker)-[\w-]{8}\.\w+)$/;
+  /\/(?:s|mailbox|(?:first|rolldown-runtime|shell|document-engine|links|peer-network|editor|common|tab-history|local-mailbox|commit\.worker)-[\w-]{8}\.\w+)$/;
 
 async function fillMailbox({ page }: Writer): Promise<void> {
   await expect.poll(() => page.evaluate('peerloom.session.mailbox?.status.isFirstFetchDone')).toBe(true);

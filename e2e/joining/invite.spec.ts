@@ -2,9 +2,9 @@
  * An invitation: who has the link is in within seconds, with name and caret, and the key goes over
  * no wire: no request and no frame has it.
  */
-import { decodeLinkFragment } from '../src/base/space-keys.ts';
-import { expect, test } from './test.ts';
-import { Writer, allEqual } from './writer.ts';
+import { decodeLinkFragment } from '../../src/base/space-keys.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer, allEqual } from '../support/writer.ts';
 
 test('the link brings names, carets and text; its key is in no request and no signaling frame @rest', async ({
   browser,

@@ -1,7 +1,14 @@
 /** What a club member meets on a phone. */
-import { button } from './access-screens.ts';
-import { found, newPhone, press, serveMailboxes, switchMailboxOn, toSettings } from './recovery-screens.ts';
-import { expect, test } from './test.ts';
+import { button } from '../access/access-screens.ts';
+import {
+  found,
+  newPhone,
+  press,
+  serveMailboxes,
+  switchMailboxOn,
+  toSettings,
+} from '../access/recovery-screens.ts';
+import { expect, test } from '../support/test.ts';
 
 const jargon = /mailbox|\bhost|vault|always-on|\block|fingerprint|compact|erase|go (?:on|along)\b|guest \d/i;
 

@@ -1,5 +1,5 @@
 /** Experiments with other engines: loaded by those who open one, or compare. */
-import { expect, test } from './test.ts';
+import { expect, test } from '../support/test.ts';
 
 test('one compares engines, opens the moment of a figure, and goes on from there @rest', async ({
   page,

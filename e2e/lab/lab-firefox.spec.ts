@@ -1,9 +1,9 @@
 /** The built Lab on another engine. A link names the hash of its play, and the page compares it. */
-import { storyHashes, storyOf } from '../src/lab/experiments/stories.testing.ts';
-import { linkTo } from '../src/experiment/link.ts';
-import { newPuppetPage } from './browsers.ts';
-import { startFirefox } from './puppets.ts';
-import { expect, needs, test } from './test.ts';
+import { storyHashes, storyOf } from '../../src/lab/experiments/stories.testing.ts';
+import { linkTo } from '../../src/recording/link.ts';
+import { newPuppetPage } from '../support/browsers.ts';
+import { startFirefox } from '../support/puppets.ts';
+import { expect, needs, test } from '../support/test.ts';
 
 test('Firefox plays each experiment as Node and Chromium do', { tag: '@slow' }, async ({ server }) => {
   needs('firefox-esr');

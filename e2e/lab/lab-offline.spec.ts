@@ -6,9 +6,9 @@ import { createServer } from 'node:http';
 import { extname, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Page } from '@playwright/test';
-import { releasedPath } from './released/unpack.ts';
-import { freePort } from './server.ts';
-import { expect, test as base } from './test.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { freePort } from '../support/server.ts';
+import { expect, test as base } from '../support/test.ts';
 
 const contentTypes: Readonly<Record<string, string>> = {
   '.html': 'text/html',

@@ -1,8 +1,8 @@
 /** A student checks a node, and opens the failing run in the Lab. */
 import { spawnSync } from 'node:child_process';
-import type { Report } from '../src/coursework/report.ts';
-import { axeSource, faultsOf } from './axe.ts';
-import { expect, test } from './test.ts';
+import type { Report } from '../../src/toolkit/coursework/report.ts';
+import { axeSource, faultsOf } from '../support/axe.ts';
+import { expect, test } from '../support/test.ts';
 
 test('a failing run opens at its violation, with bodies and logs @rest', async ({ page, server }, info) => {
   const file = info.outputPath('run.json');

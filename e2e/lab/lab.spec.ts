@@ -3,9 +3,9 @@
  * back, branch, and send the moment on.
  */
 import type { Locator, Page } from '@playwright/test';
-import { stories } from '../src/lab/experiments/stories.ts';
-import { scenesOf } from '../src/lab/story.ts';
-import { expect, test } from './test.ts';
+import { stories } from '../../src/lab/experiments/stories.ts';
+import { scenesOf } from '../../src/lab/story.ts';
+import { expect, test } from '../support/test.ts';
 
 const moment = (page: Page): Locator => page.locator('lab-loom').getByRole('slider');
 const onMap = (page: Page, name: string): Locator =>

@@ -1,10 +1,10 @@
 /** The app in other languages, and beside them. pseudo-language.spec.ts goes through the screens. */
 import type { Page } from '@playwright/test';
-import { Booker } from './booking.ts';
-import { button, invitationOf, main, makeLink, memberOf12, phone } from './guest-screens.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
-import { inLanguage } from './language-tour/pseudo-language.ts';
+import { Booker } from '../bookings/booking.ts';
+import { button, invitationOf, main, makeLink, memberOf12, phone } from '../guests/guest-screens.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
+import { inLanguage } from './tour/pseudo-language.ts';
 
 test('the browser’s language is the only one loaded, and works offline', async ({ browser, server }) => {
   const context = await browser.newContext({ locale: 'de-AT', serviceWorkers: 'allow' });

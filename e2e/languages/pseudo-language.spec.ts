@@ -3,12 +3,12 @@
  * each real language no clipped text. No dialog has its main button out of sight. With PEERLOOM_SHOTS=DIR each screen is saved there.
  */
 import { readFileSync, readdirSync } from 'node:fs';
-import { translatedLanguages } from '../scripts/messages/catalogues.ts';
-import * as device from './language-tour/device.ts';
-import * as documents from './language-tour/documents.ts';
-import * as people from './language-tour/people.ts';
-import { Tour, type Run } from './language-tour/tour.ts';
-import { expect, test } from './test.ts';
+import { translatedLanguages } from '../../scripts/messages/catalogues.ts';
+import * as device from './tour/device.ts';
+import * as documents from './tour/documents.ts';
+import * as people from './tour/people.ts';
+import { Tour, type Run } from './tour/tour.ts';
+import { expect, test } from '../support/test.ts';
 
 const journeys = { ...documents, ...people, ...device };
 

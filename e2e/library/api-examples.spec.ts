@@ -4,10 +4,10 @@ import { readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { build, preview, transformWithOxc } from 'vite';
-import manifest from '../package.json' with { type: 'json' };
+import manifest from '../../package.json' with { type: 'json' };
 import { packedProject } from './packed-project.ts';
-import { freePort } from './server.ts';
-import { expect, test } from './test.ts';
+import { freePort } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
 
 const PACKAGES = [
   '@codemirror',

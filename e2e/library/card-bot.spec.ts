@@ -6,11 +6,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import ts from 'typescript';
-import { installPackage } from '../scripts/package/install.ts';
-import { binOf, ROOT } from '../scripts/run.mjs';
-import { Booker } from './booking.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { installPackage } from '../../scripts/package/install.ts';
+import { binOf, ROOT } from '../../scripts/run.mjs';
+import { Booker } from '../bookings/booking.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 let folder: string;
 let cwd: string;

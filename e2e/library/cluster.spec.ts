@@ -1,7 +1,7 @@
 /** examples/cluster.html in four browsers, across a partition and a reload. */
 import type { Page } from '@playwright/test';
 import { useLibrary } from './library.ts';
-import { expect, test } from './test.ts';
+import { expect, test } from '../support/test.ts';
 
 const library = useLibrary();
 const lastLine = (page: Page) => page.getByRole('listitem').first();

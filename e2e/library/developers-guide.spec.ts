@@ -9,11 +9,11 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Page } from '@playwright/test';
-import { killTree } from '../scripts/kill-tree.mjs';
-import { installPackage } from '../scripts/package/install.ts';
-import { ROOT } from '../scripts/run.mjs';
-import { freePort } from './server.ts';
-import { expect, test } from './test.ts';
+import { killTree } from '../../scripts/kill-tree.mjs';
+import { installPackage } from '../../scripts/package/install.ts';
+import { ROOT } from '../../scripts/run.mjs';
+import { freePort } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
 
 /** A reader's terminals and editor, in a new folder. */
 class Reader {

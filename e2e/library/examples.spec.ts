@@ -3,11 +3,11 @@
  * both write.
  */
 import type { Browser, Page } from '@playwright/test';
-import { createSignalingServer } from '../signaling-server/server.ts';
+import { createSignalingServer } from '../../signaling-server/server.ts';
 import { useLibrary } from './library.ts';
-import { releasedPath } from './released/unpack.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 const library = useLibrary();
 

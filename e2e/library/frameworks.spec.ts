@@ -6,11 +6,11 @@ import process from 'node:process';
 import { promisify } from 'node:util';
 import type { Page } from '@playwright/test';
 import { createServer } from 'vite';
-import { killTree } from '../scripts/kill-tree.mjs';
-import { FRAMEWORKS } from '../scripts/programs.mjs';
+import { killTree } from '../../scripts/kill-tree.mjs';
+import { FRAMEWORKS } from '../../scripts/programs.mjs';
 import { packedProject } from './packed-project.ts';
-import { freePort } from './server.ts';
-import { expect, needs, test } from './test.ts';
+import { freePort } from '../support/server.ts';
+import { expect, needs, test } from '../support/test.ts';
 
 const runFile = promisify(execFile);
 let project: Awaited<ReturnType<typeof packedProject>>;

@@ -1,7 +1,7 @@
 /** The parts of `peerloom/space` that a page loads on demand: locks and files. */
 import type { BrowserContext, Page } from '@playwright/test';
 import { useLibrary } from './library.ts';
-import { expect, test } from './test.ts';
+import { expect, test } from '../support/test.ts';
 
 const { openSpace } = useLibrary();
 

@@ -5,11 +5,11 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { extname, join, normalize } from 'node:path';
 import type { BrowserContext, Page } from '@playwright/test';
-import { bundleLibraries } from '../scripts/build-package.mjs';
-import { copyOrBuild } from '../scripts/test/libraries.mjs';
-import type { Space } from '../src/space/space.ts';
-import { freePort, type AppServer } from './server.ts';
-import { expect, test } from './test.ts';
+import { bundleLibraries } from '../../scripts/build-package.mjs';
+import { copyOrBuild } from '../../scripts/test/libraries.mjs';
+import type { Space } from '../../src/space/space.ts';
+import { freePort, type AppServer } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
 
 interface Library {
   openSpace(options: object): Promise<Space>;

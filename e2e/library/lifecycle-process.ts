@@ -1,9 +1,9 @@
 /** A space in a process of its own, which evaluates what lifecycle-subjects.ts sends, as a page would. */
 import process from 'node:process';
 import { runInThisContext } from 'node:vm';
-import { AlwaysOn } from '../headless/always-on.ts';
-import { invitationOf } from '../src/space/link.ts';
-import { openSpace } from '../src/space/node.ts';
+import { AlwaysOn } from '../../headless/always-on.ts';
+import { invitationOf } from '../../src/space/link.ts';
+import { openSpace } from '../../src/space/node.ts';
 
 const [kind, folder = '', server = '', link] = process.argv.slice(2);
 

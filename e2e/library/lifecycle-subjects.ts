@@ -3,8 +3,8 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { cp, rm } from 'node:fs/promises';
 import type { BrowserContext, Page } from '@playwright/test';
-import type { DocumentId } from '../src/base/ids.ts';
-import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
+import type { DocumentId } from '../../src/base/ids.ts';
+import type { SpaceRuntime } from '../../src/space/runtime/space-runtime.ts';
 
 interface Opened {
   readonly runtime: SpaceRuntime;
@@ -51,7 +51,7 @@ export function inProcess(
 ): Subject {
   return {
     launch: async (link = '') => {
-      const child = fork('e2e/lifecycle-process.ts', [kind, folder, server, link], {
+      const child = fork('e2e/library/lifecycle-process.ts', [kind, folder, server, link], {
         execArgv: ['--import', 'tsx'],
       });
       const exit = once(child, 'exit');

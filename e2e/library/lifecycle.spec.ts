@@ -3,13 +3,13 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext } from '@playwright/test';
-import { Booker } from './booking.ts';
-import { neverStable } from './group-tuning.ts';
+import { Booker } from '../bookings/booking.ts';
+import { neverStable } from '../bookings/group-tuning.ts';
 import { useLibrary } from './library.ts';
 import { append, inPage, inProcess, start, type Subject } from './lifecycle-subjects.ts';
-import { lockWithout } from './locked.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { lockWithout } from '../access/rotation.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 let folder: string;
 let ended: AbortController;

@@ -3,9 +3,9 @@ import { cpSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execSync } from 'node:child_process';
-import { buildLibraries } from '../scripts/build-package.mjs';
-import { ROOT, binOf, run } from '../scripts/run.mjs';
-import { copyOrBuild } from '../scripts/test/libraries.mjs';
+import { buildLibraries } from '../../scripts/build-package.mjs';
+import { ROOT, binOf, run } from '../../scripts/run.mjs';
+import { copyOrBuild } from '../../scripts/test/libraries.mjs';
 
 const compilerOptions = {
   strict: true,

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { build, createServer, preview } from 'vite';
 import { packedProject } from './packed-project.ts';
-import { freePort } from './server.ts';
-import { expect, test } from './test.ts';
+import { freePort } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
 
 let project: Awaited<ReturnType<typeof packedProject>>;
 test.beforeAll(async () => {

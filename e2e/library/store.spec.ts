@@ -1,14 +1,14 @@
 /** `space.store` in browsers: a bank whose leader is killed, a second tab, and a member of a released version. */
 import type { Page } from '@playwright/test';
-import { commitSeed } from '../scripts/commit.mjs';
-import { createSignalingServer } from '../signaling-server/server.ts';
-import { SeededRandom } from '../src/base/random.ts';
-import { Booker } from './booking.ts';
-import { soonStable } from './group-tuning.ts';
+import { commitSeed } from '../../scripts/commit.mjs';
+import { createSignalingServer } from '../../signaling-server/server.ts';
+import { SeededRandom } from '../../src/base/random.ts';
+import { Booker } from '../bookings/booking.ts';
+import { soonStable } from '../bookings/group-tuning.ts';
 import { useLibrary } from './library.ts';
-import { releasedPath } from './released/unpack.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 const library = useLibrary();
 

@@ -3,10 +3,10 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { bundleLibraries } from '../scripts/build-package.mjs';
-import { copyOrBuild } from '../scripts/test/libraries.mjs';
-import { expect, test } from './test.ts';
-import { serveApp } from './y-webrtc/app.ts';
+import { bundleLibraries } from '../../scripts/build-package.mjs';
+import { copyOrBuild } from '../../scripts/test/libraries.mjs';
+import { expect, test } from '../support/test.ts';
+import { serveApp } from '../hosting/y-webrtc/app.ts';
 
 declare global {
   var editor: { getText(): string; commands: { focus(at: 'start' | 'end'): void } } | undefined;

@@ -5,10 +5,10 @@
  *
  * Alone: every other browser on this machine drops what it is loading when a cable comes or goes.
  */
-import { cutAndHeal } from './cut-and-heal.ts';
+import { cutAndHeal } from '../support/cut-and-heal.ts';
 import { onCables } from './on-cables.ts';
-import { expect, test } from './test.ts';
-import { allEqual } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { allEqual } from '../support/writer.ts';
 
 for (const [end, until] of [
   ['host', 'gone'],

@@ -12,10 +12,10 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
-import { findChromium, launchArgs } from '../scripts/chromium.mjs';
-import { whyMissing } from '../scripts/programs.mjs';
-import { errorMessage } from '../src/base/errors.ts';
-import { chromium } from './browsers.ts';
+import { findChromium, launchArgs } from '../../scripts/chromium.mjs';
+import { whyMissing } from '../../scripts/programs.mjs';
+import { errorMessage } from '../../src/base/errors.ts';
+import { chromium } from '../support/browsers.ts';
 
 /**
  * The words of a command as one types it; throws with what it said when it fails, or hangs: no test

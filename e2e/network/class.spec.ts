@@ -2,11 +2,11 @@
  * A class of thirty on one page, with default settings and limits: twelve tabs and eighteen programs
  * in Node. It only waits for conditions; `npm run bench -- class` says how fast keys travel.
  */
-import { shellLaunch, wholeLaunch } from '../scripts/chromium.mjs';
-import { Booker, errorsOf } from './booking.ts';
+import { shellLaunch, wholeLaunch } from '../../scripts/chromium.mjs';
+import { Booker, errorsOf } from '../bookings/booking.ts';
 import { ClassmateProcess, inTab, type Classmate } from './classmates.ts';
-import { expect as usualExpect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { expect as usualExpect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 const tabCount = 12;
 const names = Array.from({ length: 30 }, (_, n) => `Pupil${String(10 + n)}`);

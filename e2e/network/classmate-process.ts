@@ -1,8 +1,8 @@
 /** Some members of a class, on the library as it ships. classmates.ts starts and directs it. */
 import process from 'node:process';
 import { setTimeout as wait } from 'node:timers/promises';
-import type { ReplicaId } from '../src/base/ids.ts';
-import { openSpace, type OpenOptions, type Space } from '../src/space/node.ts';
+import type { ReplicaId } from '../../src/base/ids.ts';
+import { openSpace, type OpenOptions, type Space } from '../../src/space/node.ts';
 import type { Call, Returned } from './classmates.ts';
 
 export interface MemberState {

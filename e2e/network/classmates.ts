@@ -2,10 +2,10 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import type { EditorView } from '@codemirror/view';
-import type { ReplicaId } from '../src/base/ids.ts';
-import type { OpenOptions } from '../src/space/node.ts';
+import type { ReplicaId } from '../../src/base/ids.ts';
+import type { OpenOptions } from '../../src/space/node.ts';
 import type { Commands, MemberState } from './classmate-process.ts';
-import type { Writer } from './writer.ts';
+import type { Writer } from '../support/writer.ts';
 
 export interface Classmate {
   readonly name: string;
@@ -59,7 +59,7 @@ export function inTab(name: string, writer: Writer): Classmate {
 }
 
 export class ClassmateProcess {
-  readonly #child = fork('e2e/classmate-process.ts', { execArgv: ['--import', 'tsx'] });
+  readonly #child = fork('e2e/network/classmate-process.ts', { execArgv: ['--import', 'tsx'] });
   readonly #exited = once(this.#child, 'exit');
   readonly #waiting: ((value: unknown) => void)[] = [];
 

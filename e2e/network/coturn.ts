@@ -7,10 +7,10 @@ import { readFileSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathOf } from '../scripts/programs.mjs';
-import { freePort } from './server.ts';
+import { pathOf } from '../../scripts/programs.mjs';
+import { freePort } from '../support/server.ts';
 
-const manual = readFileSync(new URL('../docs/hosting.md', import.meta.url), 'utf8');
+const manual = readFileSync(new URL('../../docs/hosting.md', import.meta.url), 'utf8');
 /** The addresses that the manual tells hosts to deny, each `FIRST-LAST` or a single one. */
 export const deniedRanges: readonly string[] =
   /`--denied-peer-ip` for each of(.*?)\n- /s.exec(manual)?.[1]?.match(/(?<=`)[\da-f.:-]+(?=`)/g) ?? [];

@@ -1,6 +1,6 @@
 /** The connection doctor: what it says of each step is what the test itself has done to it. */
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 test('each step is said to work or not as it does, with what helps @rest', async ({ browser, server }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');

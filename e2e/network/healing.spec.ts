@@ -3,9 +3,9 @@
  * each has to do.
  */
 import { networkEvent, pull } from './levers.ts';
-import { tabOf } from './tab.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { tabOf } from '../support/tab.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 const levers = ['the app’s switch', 'the browser’s offline mode', 'an `offline` event'] as const;
 

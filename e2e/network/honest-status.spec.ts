@@ -3,12 +3,12 @@
  * while all write, and at every sampled frame its pill, its People and its network view say what
  * this test has done and which copies it has seen.
  */
-import { commitSeed } from '../scripts/commit.mjs';
-import { SeededRandom } from '../src/base/random.ts';
-import { expect, test } from './test.ts';
-import { threeTogether } from './three.ts';
+import { commitSeed } from '../../scripts/commit.mjs';
+import { SeededRandom } from '../../src/base/random.ts';
+import { expect, test } from '../support/test.ts';
+import { threeTogether } from '../support/three.ts';
 import { framesPerS, pull, watch, watchedOf, type Frame, type Watched } from './watched.ts';
-import { allEqual } from './writer.ts';
+import { allEqual } from '../support/writer.ts';
 
 const runMs = 60_000;
 /**

@@ -4,8 +4,8 @@
  */
 import type { Browser, BrowserContext } from '@playwright/test';
 import { Coturn, deniedRanges } from './coturn.ts';
-import { expect, needs, test } from './test.ts';
-import { allEqual, Writer } from './writer.ts';
+import { expect, needs, test } from '../support/test.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 declare global {
   var connections: RTCPeerConnection[];

@@ -5,10 +5,10 @@
  * Three of the devices are pages, the others run in processes of their own (phones.ts).
  * `PEERLOOM_HALL=40 npm run e2e -- hall` fills the hall.
  */
-import { bookers, errorsOf, type Booker } from './booking.ts';
+import { bookers, errorsOf, type Booker } from '../bookings/booking.ts';
 import type { PhoneState } from './phone.ts';
 import { Phones } from './phones.ts';
-import { expect, test } from './test.ts';
+import { expect, test } from '../support/test.ts';
 
 const devices = Number(process.env.PEERLOOM_HALL ?? 6);
 const rows = devices > 8 ? 8 : 4;

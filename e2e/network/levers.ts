@@ -6,10 +6,10 @@
  * was written before the cut, or in the 200 ms after it: so a machine that is late to show
  * something does not matter, and one that lets something through does.
  */
-import type { DocumentId } from '../src/base/ids.ts';
-import { beatsUntilPeerIs, connectedOf, countBeats, type Tab } from './tab.ts';
-import { expect, test } from './test.ts';
-import { healingBeatsMax } from './writer.ts';
+import type { DocumentId } from '../../src/base/ids.ts';
+import { beatsUntilPeerIs, connectedOf, countBeats, type Tab } from '../support/tab.ts';
+import { expect, test } from '../support/test.ts';
+import { healingBeatsMax } from '../support/writer.ts';
 
 const deliveryMsMax = 200;
 const everyMs = 40;

@@ -3,8 +3,8 @@
  * the Lab without anybody's words, and as a log for ShiViz.
  */
 import { readFile } from 'node:fs/promises';
-import { expect, test } from './test.ts';
-import { threeTogether } from './three.ts';
+import { expect, test } from '../support/test.ts';
+import { threeTogether } from '../support/three.ts';
 
 test('the last minute is drawn as it was, opens in the Lab with other words, and ShiViz reads it @rest', async ({
   browser,

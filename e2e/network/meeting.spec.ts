@@ -3,12 +3,12 @@
  * answers.
  */
 import { WebSocket } from 'ws';
-import { decodeLinkFragment, spaceKeysOf } from '../src/base/space-keys.ts';
-import { decodeServerMessage, encodeClientMessage } from '../src/net/signaling.ts';
-import { nobleCrypto } from '../src/sync/crypto.ts';
-import { freePort, type AppServer } from './server.ts';
-import { expect, test } from './test.ts';
-import { allEqual, Writer } from './writer.ts';
+import { decodeLinkFragment, spaceKeysOf } from '../../src/base/space-keys.ts';
+import { decodeServerMessage, encodeClientMessage } from '../../src/net/signaling.ts';
+import { nobleCrypto } from '../../src/base/crypto.ts';
+import { freePort, type AppServer } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 

@@ -4,8 +4,8 @@
  * away.
  */
 import type { Browser, BrowserContext } from '@playwright/test';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 /** What costs most is sixteen pages painted by software: small ones paint less. */
 const small = { viewport: { width: 900, height: 240 } };

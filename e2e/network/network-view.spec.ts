@@ -3,11 +3,11 @@
  * screen, and the cloth is the proof.
  */
 import type { Locator } from '@playwright/test';
-import type { AppServer } from './server.ts';
-import { expect, test } from './test.ts';
-import { threeTogether } from './three.ts';
-import type { Writer } from './writer.ts';
-import { allEqual } from './writer.ts';
+import type { AppServer } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
+import { threeTogether } from '../support/three.ts';
+import type { Writer } from '../support/writer.ts';
+import { allEqual } from '../support/writer.ts';
 
 /** The network view of one tab. */
 class View {

@@ -1,20 +1,20 @@
 /** A mesh in a Node process and a page in Chromium, in one room: whichever of the two dials. */
-import { replicaIdOf } from '../src/base/ids.ts';
-import { SeededRandom } from '../src/base/random.ts';
-import { decodeLinkFragment, spaceKeysOf } from '../src/base/space-keys.ts';
-import { decodeGossip, encodeGossip, isGossip } from '../src/membership/codec.ts';
-import { endNodeWebRtc, nodePlatform } from '../src/net/node-webrtc/node-platform.ts';
-import { NodePeerConnection } from '../src/net/node-webrtc/peer-connection.ts';
-import { signalingPath } from '../src/net/signaling.ts';
-import type { TransportEvent } from '../src/net/transport.ts';
-import { Mesh } from '../src/net/webrtc/mesh.ts';
-import { SealedSignals } from '../src/net/webrtc/sealed-signals.ts';
-import { newIdentity } from '../src/net/webrtc/space.testing.ts';
-import { decodeGroupMessage } from '../src/replica/group/messages.ts';
-import { nobleCrypto } from '../src/sync/crypto.ts';
-import { decodeSyncMessage, encodeSyncMessage, protocolVersion } from '../src/sync/messages.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { replicaIdOf } from '../../src/base/ids.ts';
+import { SeededRandom } from '../../src/base/random.ts';
+import { decodeLinkFragment, spaceKeysOf } from '../../src/base/space-keys.ts';
+import { decodeGossip, encodeGossip, isGossip } from '../../src/membership/codec.ts';
+import { endNodeWebRtc, nodePlatform } from '../../src/net/node-webrtc/node-platform.ts';
+import { NodePeerConnection } from '../../src/net/node-webrtc/peer-connection.ts';
+import { signalingPath } from '../../src/net/signaling.ts';
+import type { TransportEvent } from '../../src/net/transport.ts';
+import { Mesh } from '../../src/net/webrtc/mesh.ts';
+import { SealedSignals } from '../../src/net/webrtc/encrypted-signals.ts';
+import { newIdentity } from '../../src/net/webrtc/space.testing.ts';
+import { decodeGroupMessage } from '../../src/replica/raft-group/messages.ts';
+import { nobleCrypto } from '../../src/base/crypto.ts';
+import { decodeSyncMessage, encodeSyncMessage, protocolVersion } from '../../src/sync/messages.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 /** What decides bookings is said in words of its own. */
 function decodeAny(bytes: Uint8Array): { readonly ok: boolean; readonly value?: { readonly type: string } } {

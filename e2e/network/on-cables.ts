@@ -1,8 +1,8 @@
 /** Ana and Bo on hosts of their own, each at the end of a real cable, writing one page together. */
 import { Cables, whyNoCables, type Host } from './cables.ts';
-import type { AppServer } from './server.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import type { AppServer } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 export interface OnCables {
   readonly ana: Writer;

@@ -2,21 +2,21 @@
  * A device that sits in a lecture hall, in this process: the replica, the group, the mesh, the
  * levers and the seat that the app has, and nobody who looks at it. It lets the lecturer part it.
  */
-import { openMember, type OpenMember } from '../headless/open-member.ts';
-import { Hall } from '../src/app/network/hall/hall.ts';
-import { Tape } from '../src/app/session/tape.ts';
-import { NetworkLevers } from '../src/app/runtime/network-levers.ts';
-import { firstPageIdOf, type DocumentId } from '../src/base/ids.ts';
-import { SeededRandom } from '../src/base/random.ts';
-import { decodeLinkFragment, spaceKeysOf } from '../src/base/space-keys.ts';
-import { TraceRing } from '../src/base/trace.ts';
-import { signalingPath } from '../src/net/signaling.ts';
-import type { TransportEvent } from '../src/net/transport.ts';
-import { Group } from '../src/replica/group/group.ts';
-import { MemoryStore } from '../src/storage/memory-store.ts';
-import { nobleCrypto } from '../src/sync/crypto.ts';
-import { hallField, hallFieldsOf } from '../src/app/session/hall-presence.ts';
-import { readHallWords } from '../src/app/session/hall-word.ts';
+import { openMember, type OpenMember } from '../../headless/open-member.ts';
+import { Hall } from '../../src/app/network/lecture/lecture.ts';
+import { Tape } from '../../src/app/session/tape.ts';
+import { NetworkLevers } from '../../src/app/runtime/network-levers.ts';
+import { firstPageIdOf, type DocumentId } from '../../src/base/ids.ts';
+import { SeededRandom } from '../../src/base/random.ts';
+import { decodeLinkFragment, spaceKeysOf } from '../../src/base/space-keys.ts';
+import { TraceRing } from '../../src/base/trace.ts';
+import { signalingPath } from '../../src/net/signaling.ts';
+import type { TransportEvent } from '../../src/net/transport.ts';
+import { Group } from '../../src/replica/raft-group/raft-group.ts';
+import { MemoryStore } from '../../src/storage/memory-store.ts';
+import { nobleCrypto } from '../../src/base/crypto.ts';
+import { hallField, hallFieldsOf } from '../../src/app/session/lecture-presence.ts';
+import { readHallWords } from '../../src/app/session/lecture-state.ts';
 
 const lookEveryMs = 250;
 const traits = {

@@ -3,12 +3,12 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
-import { startLeashedPeer } from '../headless/leashed.testing.ts';
+import { startLeashedPeer } from '../../headless/leashed.testing.ts';
 import { Cables, whyNoFirewall } from './cables.ts';
-import type { AppServer } from './server.ts';
-import { expect, test } from './test.ts';
+import type { AppServer } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
 import { withoutWebRtc } from './without-webrtc.ts';
-import { allEqual, Writer } from './writer.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 async function doctorOf(writer: Writer): Promise<(title: string) => Locator> {
   await writer.openPill();

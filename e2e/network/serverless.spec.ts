@@ -1,8 +1,8 @@
 /** Meeting with little of a server, or none: through peers, and by texts that people carry. */
 import type { Browser, BrowserContext } from '@playwright/test';
-import { signalingPath } from '../src/net/signaling.ts';
-import { expect, test } from './test.ts';
-import { openShareOptions, allEqual, Writer } from './writer.ts';
+import { signalingPath } from '../../src/net/signaling.ts';
+import { expect, test } from '../support/test.ts';
+import { openShareOptions, allEqual, Writer } from '../support/writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 

@@ -1,10 +1,10 @@
 /** Plain servers that share nothing: where members meet, and what they notice when one dies. */
-import { decodeLinkFragment, spaceKeysOf } from '../src/base/space-keys.ts';
-import { rankServers } from '../src/net/webrtc/server-ranks.ts';
-import { nobleCrypto } from '../src/sync/crypto.ts';
-import { freePort, type AppServer } from './server.ts';
-import { expect, test, type StartServer } from './test.ts';
-import { allEqual, Writer } from './writer.ts';
+import { decodeLinkFragment, spaceKeysOf } from '../../src/base/space-keys.ts';
+import { rankServers } from '../../src/net/webrtc/server-ranks.ts';
+import { nobleCrypto } from '../../src/base/crypto.ts';
+import { freePort, type AppServer } from '../support/server.ts';
+import { expect, test, type StartServer } from '../support/test.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 /** Each names all the others, as docs/hosting.md says. */
 async function serversOf(

@@ -1,10 +1,10 @@
 /** Pages that stop without going away: a machine that sleeps, and a tab that nobody looks at. */
 import type { Browser } from '@playwright/test';
-import { findChromium, launchArgs } from '../scripts/chromium.mjs';
-import { chromium } from './browsers.ts';
-import { PuppetWriter, startChromium } from './puppets.ts';
-import { expect, test } from './test.ts';
-import { allEqual, healingBeatsMax, Writer } from './writer.ts';
+import { findChromium, launchArgs } from '../../scripts/chromium.mjs';
+import { chromium } from '../support/browsers.ts';
+import { PuppetWriter, startChromium } from '../support/puppets.ts';
+import { expect, test } from '../support/test.ts';
+import { allEqual, healingBeatsMax, Writer } from '../support/writer.ts';
 
 /** A browser of its own, so that what is done to its processes is done to nobody else's. */
 let other: Browser;

@@ -3,9 +3,9 @@
  * go on beside it, and nobody is taken for silent. The cable has a queue of eight megabytes in
  * front of it, so that only a sender that holds back passes.
  */
-import { silentAfterMs } from '../src/replica/peers/peers.ts';
+import { silentAfterMs } from '../../src/replica/peers/peers.ts';
 import { onCables } from './on-cables.ts';
-import { expect, test } from './test.ts';
+import { expect, test } from '../support/test.ts';
 
 const pasteLength = 4_000_000;
 

@@ -4,9 +4,9 @@
  * the log itself, which is kept for good, can be blamed for. PEERLOOM_SOAK_PEERS and
  * PEERLOOM_SOAK_MINUTES make it smaller.
  */
-import { SeededRandom } from '../src/base/random.ts';
-import { expect, test } from './test.ts';
-import { Writer, allEqual } from './writer.ts';
+import { SeededRandom } from '../../src/base/random.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer, allEqual } from '../support/writer.ts';
 
 const peers = Number(process.env.PEERLOOM_SOAK_PEERS ?? 12);
 const minutes = Number(process.env.PEERLOOM_SOAK_MINUTES ?? 10);

@@ -3,7 +3,7 @@
  * one list, in the order in which they happened in that page. Frames are the page's own measure of
  * time, which a busy machine stretches as well.
  */
-import type { Writer } from './writer.ts';
+import type { Writer } from '../support/writer.ts';
 
 /** Ten frames a second. */
 export const framesPerS = 10;

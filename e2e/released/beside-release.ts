@@ -1,8 +1,8 @@
 import type { Browser } from '@playwright/test';
 import { createSignalingServer } from '../../signaling-server/server.ts';
-import { freePort } from '../server.ts';
-import { expect } from '../test.ts';
-import { Writer, allEqual } from '../writer.ts';
+import { freePort } from '../support/server.ts';
+import { expect } from '../support/test.ts';
+import { Writer, allEqual } from '../support/writer.ts';
 import { releasedPath } from './unpack.ts';
 
 /** A tab of the released app in `archive` and one of today's, on one page with this text. */

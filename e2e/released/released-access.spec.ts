@@ -6,12 +6,12 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { cp, readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { findChromium, launchArgs } from '../scripts/chromium.mjs';
-import { chromium } from './browsers.ts';
-import { releasedFragment, releasedPath, releasedText } from './released/unpack.ts';
-import { expect, test } from './test.ts';
-import { PeerProcess } from './vault-process.ts';
-import { Writer } from './writer.ts';
+import { findChromium, launchArgs } from '../../scripts/chromium.mjs';
+import { chromium } from '../support/browsers.ts';
+import { releasedFragment, releasedPath, releasedText } from './unpack.ts';
+import { expect, test } from '../support/test.ts';
+import { PeerProcess } from '../storage/vault-process.ts';
+import { Writer } from '../support/writer.ts';
 
 /** `origin`: under which the profile has stored its data. */
 const releases = [

@@ -7,15 +7,15 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext } from '@playwright/test';
-import { startLeashedPeer } from '../headless/leashed.testing.ts';
-import { findChromium, launchArgs } from '../scripts/chromium.mjs';
-import { createSignalingServer } from '../signaling-server/server.ts';
-import { chromium } from './browsers.ts';
-import { releasedPath } from './released/unpack.ts';
-import { freePort } from './server.ts';
-import { everything, tabOf } from './tab.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { startLeashedPeer } from '../../headless/leashed.testing.ts';
+import { findChromium, launchArgs } from '../../scripts/chromium.mjs';
+import { createSignalingServer } from '../../signaling-server/server.ts';
+import { chromium } from '../support/browsers.ts';
+import { releasedPath } from './unpack.ts';
+import { freePort } from '../support/server.ts';
+import { everything, tabOf } from '../support/tab.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 const released = releasedPath('a15199c');
 /** A browser keeps what it stores by address. */

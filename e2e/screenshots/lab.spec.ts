@@ -2,7 +2,7 @@
 import process from 'node:process';
 import { stories } from '../../src/lab/experiments/stories.ts';
 import { scenesOf } from '../../src/lab/story.ts';
-import { expect, test } from '../test.ts';
+import { expect, test } from '../support/test.ts';
 
 const laptop = { width: 1366, height: 768 };
 const looks = {

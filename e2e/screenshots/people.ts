@@ -1,7 +1,7 @@
 /** The people of the pictures: always the same, in the same colours. */
 import type { Browser } from '@playwright/test';
-import { expect } from '../test.ts';
-import { allEqual, Writer } from '../writer.ts';
+import { expect } from '../support/test.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 export const plan = `# Plan for Saturday
 

@@ -4,9 +4,9 @@
 import type { Page } from '@playwright/test';
 import sharp from 'sharp';
 import { atRest } from '../../src/app/testing/at-rest.ts';
-import { Booker } from '../booking.ts';
-import { expect, test } from '../test.ts';
-import { allEqual, type Writer } from '../writer.ts';
+import { Booker } from '../bookings/booking.ts';
+import { expect, test } from '../support/test.ts';
+import { allEqual, type Writer } from '../support/writer.ts';
 import { fourPeople, open, plan, typeBehind, type Look } from './people.ts';
 
 const folder = 'docs/pictures';

@@ -3,10 +3,10 @@
  */
 import type { Browser } from '@playwright/test';
 import { atRest } from '../../src/app/testing/at-rest.ts';
-import type { AppServer } from '../server.ts';
-import { Booker } from '../booking.ts';
-import { expect, test } from '../test.ts';
-import { allEqual, type Writer } from '../writer.ts';
+import type { AppServer } from '../support/server.ts';
+import { Booker } from '../bookings/booking.ts';
+import { expect, test } from '../support/test.ts';
+import { allEqual, type Writer } from '../support/writer.ts';
 import { fourPeople, open, plan, typeBehind, type Look } from './people.ts';
 
 for (const colorScheme of ['light', 'dark'] as const) {

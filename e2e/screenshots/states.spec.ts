@@ -1,10 +1,10 @@
 /** Pictures of states that people meet, and that a tidy sample does not show. */
 import type { Browser } from '@playwright/test';
 import { atRest } from '../../src/app/testing/at-rest.ts';
-import { Keys } from '../keys.ts';
-import type { AppServer } from '../server.ts';
-import { expect, test } from '../test.ts';
-import { Writer, allEqual } from '../writer.ts';
+import { Keys } from '../support/keys.ts';
+import type { AppServer } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer, allEqual } from '../support/writer.ts';
 import { open, plan, type Look } from './people.ts';
 
 async function shot({ page }: Writer, name: string): Promise<void> {

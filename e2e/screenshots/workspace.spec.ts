@@ -1,7 +1,7 @@
 /** Pictures of what is around the documents: search, palette, shortcuts, settings, home. */
 import { atRest } from '../../src/app/testing/at-rest.ts';
-import { expect, test } from '../test.ts';
-import { Writer } from '../writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 const notes = `# Ferry notes
 

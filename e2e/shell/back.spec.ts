@@ -1,6 +1,6 @@
 /** On a phone, Back closes what covers the document, and otherwise goes to the document before. */
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 test('Back closes each kind of overlay, and no press is wasted on one that was closed otherwise @rest', async ({
   browser,

@@ -1,7 +1,7 @@
 /** On a slow device, keys and frames leave a page no time to read what its Worker answers. */
-import type { SpaceSession } from '../src/app/session/space-session.ts';
-import { expect, test } from './test.ts';
-import { Writer, allEqual } from './writer.ts';
+import type { SpaceSession } from '../../src/app/session/space-session.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer, allEqual } from '../support/writer.ts';
 
 test('[SYNC132] each letter is stored and sent while the page hears no answer @rest', async ({
   browser,

@@ -2,11 +2,11 @@
  * Each screen, in one of both themes, wide or on a phone: axe finds nothing serious or critical,
  * and nothing is wider than the window.
  */
-import { boxOf, choose, sound } from './attached.ts';
-import { axeSource, faultsOf } from './axe.ts';
-import { Keys } from './keys.ts';
-import { expect, test } from './test.ts';
-import { openShareOptions, Writer } from './writer.ts';
+import { boxOf, choose, sound } from '../documents/attached.ts';
+import { axeSource, faultsOf } from '../support/axe.ts';
+import { Keys } from '../support/keys.ts';
+import { expect, test } from '../support/test.ts';
+import { openShareOptions, Writer } from '../support/writer.ts';
 
 const ways = [
   { colorScheme: 'light', width: 1280 },

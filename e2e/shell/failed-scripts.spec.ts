@@ -1,8 +1,8 @@
 /** A script that could not be fetched for a while is fetched again, without a reload. */
 import type { BrowserContext } from '@playwright/test';
-import { Keys } from './keys.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { Keys } from '../support/keys.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 /** Fails all requests for a script. The result waits for `failures` of them, and ends the outage. */
 async function outage(context: BrowserContext, name: string, failures = 2) {
@@ -24,7 +24,7 @@ test('what was typed without the Worker is saved and sent once it loads @rest', 
   context,
   server,
 }) => {
-  const end = await outage(context, 'courier.worker');
+  const end = await outage(context, 'commit.worker');
   const ana = await Writer.open(context, server.url, 'Ana');
   await ana.type('Typed meanwhile.');
   await expect.poll(async () => (await ana.status()).keeping.type).toBe('not-kept');
@@ -48,7 +48,7 @@ test('a Worker that cannot open the database, or throws later, is replaced @rest
   server,
 }) => {
   await context.route(
-    /courier\.worker-/,
+    /commit\.worker-/,
     async route => {
       const response = await route.fetch();
       const fault = 'indexedDB.open = () => { throw new DOMException("lost", "UnknownError"); };';

@@ -1,9 +1,9 @@
 /** The version, and the guide for groups inside the app. */
-import manifest from '../package.json' with { type: 'json' };
-import { axeSource, faultsOf } from './axe.ts';
-import { Keys } from './keys.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import manifest from '../../package.json' with { type: 'json' };
+import { axeSource, faultsOf } from '../support/axe.ts';
+import { Keys } from '../support/keys.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 

@@ -1,5 +1,5 @@
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 test('an idle tab stops its caret and slows its beat, and wakes for the next key @slow', async ({
   browser,

@@ -3,9 +3,9 @@
  * anywhere but by Tab, arrows, Enter, Escape and the shortcuts that the sheet lists. After whatever
  * opens and closes the focus is where one was.
  */
-import { Keys } from './keys.ts';
-import { expect, test } from './test.ts';
-import { allEqual, Writer } from './writer.ts';
+import { Keys } from '../support/keys.ts';
+import { expect, test } from '../support/test.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 test('by keyboard: a first page, its evidence, an invitation that is copied and followed, and a name @rest', async ({
   browser,

@@ -1,12 +1,12 @@
 /** The page itself: what it loads, and where it cannot work. */
 import { once } from 'node:events';
 import { WebSocket } from 'ws';
-import { findChromium, launchArgs } from '../scripts/chromium.mjs';
-import { defaultLimits } from '../signaling-server/limits.mjs';
-import { joinOf } from '../src/net/join.ts';
-import { chromium } from './browsers.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { findChromium, launchArgs } from '../../scripts/chromium.mjs';
+import { defaultLimits } from '../../signaling-server/limits/limits.mjs';
+import { joinOf } from '../../src/net/join.ts';
+import { chromium } from '../support/browsers.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 

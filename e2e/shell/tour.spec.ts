@@ -1,9 +1,9 @@
 /** "What to try" in the README, step by step, against what a plain `npm start` runs. */
 import { readFileSync } from 'node:fs';
-import { button, takeLink } from './access-screens.ts';
-import { Booker } from './booking.ts';
-import { expect, test } from './test.ts';
-import { allEqual, Writer } from './writer.ts';
+import { button, takeLink } from '../access/access-screens.ts';
+import { Booker } from '../bookings/booking.ts';
+import { expect, test } from '../support/test.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 

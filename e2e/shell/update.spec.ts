@@ -4,9 +4,9 @@ import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext, Page } from '@playwright/test';
-import { createSignalingServer } from '../signaling-server/server.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { createSignalingServer } from '../../signaling-server/server.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 test.use({ serviceWorkers: 'allow' });
 

@@ -3,9 +3,9 @@
  * a person would.
  */
 import type { Page } from '@playwright/test';
-import { Keys } from './keys.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { Keys } from '../support/keys.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 const documents = (page: Page) => page.getByRole('navigation', { name: 'Documents' });
 const search = (page: Page) => page.getByRole('searchbox', { name: 'Search all documents' });

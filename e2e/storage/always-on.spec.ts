@@ -5,9 +5,9 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { startLeashedPeer } from '../headless/leashed.testing.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { startLeashedPeer } from '../../headless/leashed.testing.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 let dataDir: string;
 test.beforeEach(async () => {

@@ -3,10 +3,10 @@
  * overwritten there.
  */
 import { readFile } from 'node:fs/promises';
-import { lockStateOf, lockWithout } from './locked.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
-import { unfold } from './access-screens.ts';
+import { lockStateOf, lockWithout } from '../access/rotation.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
+import { unfold } from '../access/access-screens.ts';
 
 const fingerprint = (writer: Writer) =>
   writer.page.evaluate(() =>

@@ -1,7 +1,7 @@
 /** What browsers do to a page: remember a failed chunk, drop IndexedDB connections, delay sockets. */
 import type { Page } from '@playwright/test';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 /** Closes the Worker's connections at its next transaction. With `forGood`, new ones fail too. */
 async function disconnect(page: Page, forGood: boolean): Promise<void> {
@@ -71,10 +71,10 @@ test('a chunk whose URL keeps failing to import is loaded under another @rest', 
   context,
   server,
 }) => {
-  await context.route(/\/agreement-[^?]*$/, route =>
+  await context.route(/\/raft-group-[^?]*$/, route =>
     route.request().resourceType() === 'script' ? route.abort() : route.continue(),
   );
-  const retried = context.waitForEvent('response', answer => /\/agreement-.*\?retry=/.test(answer.url()));
+  const retried = context.waitForEvent('response', answer => /\/raft-group-.*\?retry=/.test(answer.url()));
   const ana = await Writer.open(context, server.url);
   await retried;
   await expect
@@ -83,7 +83,7 @@ test('a chunk whose URL keeps failing to import is loaded under another @rest', 
 });
 
 test('if no URL helps, a reload is offered and keeps the text @rest', async ({ context, server }) => {
-  await context.route(/\/agreement-/, route =>
+  await context.route(/\/raft-group-/, route =>
     route.request().resourceType() === 'script' ? route.abort() : route.continue(),
   );
   const ana = await Writer.open(context, server.url);

@@ -3,9 +3,9 @@
  * of itself, on everybody's screen.
  */
 import type { Page } from '@playwright/test';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
-import { unfold } from './access-screens.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
+import { unfold } from '../access/access-screens.ts';
 
 /** What a person says who is asked whether the browser shall keep what is here. */
 async function allowKeeping(page: Page, origin: string): Promise<void> {

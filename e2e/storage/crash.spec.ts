@@ -11,10 +11,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
-import { findChromium, launchArgs } from '../scripts/chromium.mjs';
-import { chromium, newPuppetPage } from './browsers.ts';
-import { expect, test } from './test.ts';
-import './writer.ts';
+import { findChromium, launchArgs } from '../../scripts/chromium.mjs';
+import { chromium, newPuppetPage } from '../support/browsers.ts';
+import { expect, test } from '../support/test.ts';
+import '../support/writer.ts';
 
 const points = [
   'idb.opening',
@@ -105,7 +105,7 @@ async function open(browser: Browser, url: string, stand?: readonly [Point, numb
     await page.setBypassServiceWorker(true);
     await page.setRequestInterception(true);
     page.on('request', request => {
-      if (!request.url().includes('courier.worker')) {
+      if (!request.url().includes('commit.worker')) {
         void request.continue();
         return;
       }

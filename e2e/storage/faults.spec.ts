@@ -5,10 +5,10 @@ import { mkdtemp, readdir, readFile, rm, stat, truncate } from 'node:fs/promises
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
-import { findChromium, launchArgs } from '../scripts/chromium.mjs';
-import { chromium } from './browsers.ts';
-import { expect, test } from './test.ts';
-import { allEqual, Writer } from './writer.ts';
+import { findChromium, launchArgs } from '../../scripts/chromium.mjs';
+import { chromium } from '../support/browsers.ts';
+import { expect, test } from '../support/test.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 /**
  * A browser of our own with a profile on disk, whose process can be killed like a power cut would.

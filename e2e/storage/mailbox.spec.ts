@@ -3,18 +3,18 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext } from '@playwright/test';
-import { createSignalingServer } from '../signaling-server/server.ts';
-import type { ReplicaId } from '../src/base/ids.ts';
-import { SeededRandom } from '../src/base/random.ts';
-import { askToRemove, button, come, person, pressAndFollow, takeLink } from './access-screens.ts';
-import { attach, downloads, sample } from './attached.ts';
-import { Booker } from './booking.ts';
-import { lockStateOf, lockWithout } from './locked.ts';
-import { releasedPath } from './released/unpack.ts';
-import { freePort } from './server.ts';
-import { expect, test as base } from './test.ts';
-import { Writer } from './writer.ts';
-import { Mailboxes } from '../signaling-server/mailboxes/mailboxes.ts';
+import { createSignalingServer } from '../../signaling-server/server.ts';
+import type { ReplicaId } from '../../src/base/ids.ts';
+import { SeededRandom } from '../../src/base/random.ts';
+import { askToRemove, button, come, person, pressAndFollow, takeLink } from '../access/access-screens.ts';
+import { attach, downloads, sample } from '../documents/attached.ts';
+import { Booker } from '../bookings/booking.ts';
+import { lockStateOf, lockWithout } from '../access/rotation.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { freePort } from '../support/server.ts';
+import { expect, test as base } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
+import { Mailboxes } from '../../signaling-server/mailboxes/mailboxes.ts';
 
 const test = base.extend<{ folder: string }>({
   // An automatic fixture is set up first, so the folder is removed after the servers have stopped.

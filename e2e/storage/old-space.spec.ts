@@ -1,7 +1,7 @@
 /** A space with a long history, as a guest and its founder meet it. */
-import { fill } from '../bench/age/fill.ts';
-import { expect, test } from './test.ts';
-import { allEqual, Writer } from './writer.ts';
+import { fill } from '../../bench/age/fill.ts';
+import { expect, test } from '../support/test.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 /** Numbered lines, a key at a time. */
 const keysOf = (lines: number) =>

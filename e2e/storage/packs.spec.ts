@@ -1,11 +1,11 @@
 /** Packs in real tabs: on one database, on links, and beside a version without them. */
-import { fill } from '../bench/age/fill.ts';
-import { createSignalingServer } from '../signaling-server/server.ts';
-import { releasedPath } from './released/unpack.ts';
-import { freePort } from './server.ts';
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
-import { unfold } from './access-screens.ts';
+import { fill } from '../../bench/age/fill.ts';
+import { createSignalingServer } from '../../signaling-server/server.ts';
+import { releasedPath } from '../released/unpack.ts';
+import { freePort } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
+import { unfold } from '../access/access-screens.ts';
 
 const distDir = releasedPath('c81ba9bf', 'app');
 const text = 'word '.repeat(230);

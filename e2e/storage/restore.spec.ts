@@ -1,11 +1,11 @@
 /** Every device is lost, and what was saved brings the space back: its words, its access and its bookings. */
 import { readFile } from 'node:fs/promises';
 import type { Browser, Page } from '@playwright/test';
-import { Booker, bookers } from './booking.ts';
-import { linkOf, lockStateOf, lockWithout } from './locked.ts';
-import { expect, test } from './test.ts';
+import { Booker, bookers } from '../bookings/booking.ts';
+import { linkOf, lockStateOf, lockWithout } from '../access/rotation.ts';
+import { expect, test } from '../support/test.ts';
 import { PeerProcess } from './vault-process.ts';
-import { Writer } from './writer.ts';
+import { Writer } from '../support/writer.ts';
 
 interface Saved {
   readonly name: string;

@@ -1,6 +1,6 @@
 /** A reload loses nothing: what was on the screen is there again when the page is. */
-import { expect, test } from './test.ts';
-import { Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 
 test('a tab that reloads a moment after it has shown what another wrote shows it again at once @slow', async ({
   browser,

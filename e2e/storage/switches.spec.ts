@@ -4,8 +4,8 @@
  * change is caught in between.
  */
 import type { Browser, BrowserContext } from '@playwright/test';
-import { expect, test } from './test.ts';
-import { allEqual, Writer } from './writer.ts';
+import { expect, test } from '../support/test.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 const answerLateMs = 400;
 
@@ -13,7 +13,7 @@ const answerLateMs = 400;
 async function onSlowDisk(browser: Browser): Promise<BrowserContext> {
   // The script would come from the service worker's cache, past the route.
   const context = await browser.newContext({ serviceWorkers: 'block' });
-  await context.route(/courier\.worker-.*\.js$/, async route => {
+  await context.route(/commit\.worker-.*\.js$/, async route => {
     const response = await route.fetch();
     const late = `{
       const { addEventListener } = EventTarget.prototype;

@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { checkLog } from './page-errors.ts';
-import { expect } from './test.ts';
+import { checkLog } from '../support/page-errors.ts';
+import { expect } from '../support/test.ts';
 
 export class PeerProcess {
   /** Standard output and standard error. */

@@ -13,12 +13,12 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, BrowserContext, Locator } from '@playwright/test';
-import { diskOf, drawWords, memoryOf, Search } from '../headless/vault-search.testing.ts';
-import type { AppServer } from './server.ts';
-import { expect, test } from './test.ts';
+import { diskOf, drawWords, memoryOf, Search } from '../../headless/vault-search.testing.ts';
+import type { AppServer } from '../support/server.ts';
+import { expect, test } from '../support/test.ts';
 import { PeerProcess } from './vault-process.ts';
-import { withoutWebRtc } from './without-webrtc.ts';
-import { Writer } from './writer.ts';
+import { withoutWebRtc } from '../network/without-webrtc.ts';
+import { Writer } from '../support/writer.ts';
 
 let root: string;
 let dataDir: string;

@@ -11,8 +11,8 @@ import {
   type LaunchOptions,
 } from '@playwright/test';
 import type * as puppeteer from 'puppeteer-core';
-import { commitSeed } from '../scripts/commit.mjs';
-import { SeededRandom } from '../src/base/random.ts';
+import { commitSeed } from '../../scripts/commit.mjs';
+import { SeededRandom } from '../../src/base/random.ts';
 import { checkLog, reportPageError } from './page-errors.ts';
 
 const delayedShare = 0.06;

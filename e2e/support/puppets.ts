@@ -5,8 +5,8 @@
  */
 import { expect } from '@playwright/test';
 import puppeteer, { type Browser, type BrowserContext, type Page } from 'puppeteer-core';
-import { findChromium, launchArgs } from '../scripts/chromium.mjs';
-import { pathOf } from '../scripts/programs.mjs';
+import { findChromium, launchArgs } from '../../scripts/chromium.mjs';
+import { pathOf } from '../../scripts/programs.mjs';
 import './writer.ts';
 import { chromium, newPuppetPage } from './browsers.ts';
 

@@ -2,7 +2,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
-import { localMailboxesVariable } from '../signaling-server/options.mjs';
+import { localMailboxesVariable } from '../../signaling-server/options.mjs';
 
 export async function freePort(): Promise<number> {
   const probe = createServer().listen(0, '127.0.0.1');

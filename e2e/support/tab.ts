@@ -2,8 +2,8 @@
  * A tab of whichever browser: what tests do inside of the page, the same for Playwright's pages and
  * puppeteer's.
  */
-import type { DocumentId } from '../src/base/ids.ts';
-import type { PeerState } from '../src/replica/status.ts';
+import type { DocumentId } from '../../src/base/ids.ts';
+import type { PeerState } from '../../src/replica/status.ts';
 import { expect } from './test.ts';
 import type {} from './writer.ts';
 

@@ -3,7 +3,7 @@ import { test as base } from '@playwright/test';
 import { watchBrowser } from './browsers.ts';
 import { takeUnexpectedErrors } from './page-errors.ts';
 import { AppServer } from './server.ts';
-import { whyMissing, type Program } from '../scripts/programs.mjs';
+import { whyMissing, type Program } from '../../scripts/programs.mjs';
 
 export { expect } from '@playwright/test';
 

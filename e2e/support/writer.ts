@@ -1,12 +1,12 @@
 /** One tab as a person uses it: by role and label, through the real screen. */
 import { expect, type BrowserContext, type Locator, type Page } from '@playwright/test';
-import type { TraceRing } from '../src/base/trace.ts';
-import type { GroupClient } from '../src/replica/group/client.ts';
-import type { SyncStatus } from '../src/replica/status.ts';
-import type { TransportEvent } from '../src/net/transport.ts';
-import type { SpaceSession } from '../src/app/session/space-session.ts';
+import type { TraceRing } from '../../src/base/trace.ts';
+import type { GroupClient } from '../../src/replica/raft-group/client.ts';
+import type { SyncStatus } from '../../src/replica/status.ts';
+import type { TransportEvent } from '../../src/net/transport.ts';
+import type { SpaceSession } from '../../src/app/session/space-session.ts';
 import { countBeats, tabOf } from './tab.ts';
-import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
+import type { SpaceRuntime } from '../../src/space/runtime/space-runtime.ts';
 
 /**
  * The session as it is behind the screens (src/app/runtime/local-session.ts), as far as tests look

@@ -11,8 +11,9 @@ export function guestPageBeside(plugins: readonly Plugin[]): Plugin {
     apply: 'build',
     buildStart() {
       if (!this.meta.watchMode) return;
-      for (const name of readdirSync('src/guests', { recursive: true, encoding: 'utf8' }))
-        this.addWatchFile(`src/guests/${name}`);
+      for (const folder of ['src/guests', 'src/services/guest-links'])
+        for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }))
+          this.addWatchFile(`${folder}/${name}`);
     },
     async writeBundle() {
       const { outDir } = this.environment.config.build;

@@ -11,7 +11,7 @@ export interface ListedFile {
   readonly fields?: Readonly<Record<string, string | boolean>>;
 }
 
-/** signaling-server/other-servers.ts and sizes.mjs find entries by this spelling. */
+/** signaling-server/http/other-servers.ts and sizes.mjs find entries by this spelling. */
 function entryOf({ url, bytes, fields }: ListedFile): string {
   const revision = url.startsWith('assets/') ? null : createHash('md5').update(bytes).digest('hex');
   const pairs = Object.entries({ url, revision, ...fields });

@@ -36,19 +36,19 @@ const PAGE_MODULES = [
   'replica/documents/document-engine.ts',
   'app/runtime/links.ts',
   'replica/peers/peer-network.ts',
-  'app/workspace/beside.ts',
-  'app/runtime/agreement.ts',
+  'app/shell/beside.ts',
+  'app/runtime/raft-group-services.ts',
   'app/mailbox/local-mailbox.ts',
-  'app/workspace/tools.ts',
+  'app/shell/tools.ts',
   'app/clipboard/clipboard.ts',
   'app/page/writing-aids.ts',
   'app/page/ws-reading.ts',
-  'app/files/print.ts',
+  'app/export/print.ts',
   'app/news/ws-news.ts',
   'app/runtime/offline-app.ts',
   'app/runtime/carried-changes.ts',
 ];
-const PAGE_ASSETS = /^index\.html$|^icon\.svg$|\.css$|\/courier\.worker-|-latin-wght-normal-/;
+const PAGE_ASSETS = /^index\.html$|^icon\.svg$|\.css$|\/commit\.worker-|-latin-wght-normal-/;
 /** Fonts beyond Latin are cached when somebody first writes in them. The Lab has its own worker. */
 const CACHED =
   /^(?!(?:assets\/)?lab[-.]|sw\.js$).*(?:\.(?:js|json|css|html|svg|png|webmanifest)|-latin-.*\.woff2)$/;

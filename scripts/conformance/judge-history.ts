@@ -1,13 +1,13 @@
 /** Reads one recorded history in whichever of the two formats it is, and judges it. */
-import { check } from '../../src/consistency/linearizability/check.ts';
-import { readEtcdJepsen } from '../../src/consistency/linearizability/formats/etcd-jepsen.ts';
-import { readKvAppend } from '../../src/consistency/linearizability/formats/kv-append.ts';
-import type { LogFault, LogResult } from '../../src/consistency/linearizability/formats/log.ts';
-import { appendModel } from '../../src/consistency/linearizability/models/append.ts';
-import { casModel } from '../../src/consistency/linearizability/models/compare-and-set.ts';
-import type { Model } from '../../src/consistency/linearizability/operation.ts';
-import { shrink } from '../../src/consistency/linearizability/shrink.ts';
-import { tell, type Story } from '../../src/consistency/linearizability/story.ts';
+import { check } from '../../src/toolkit/consistency/linearizability/check.ts';
+import { readEtcdJepsen } from '../../src/toolkit/consistency/linearizability/formats/etcd-jepsen.ts';
+import { readKvAppend } from '../../src/toolkit/consistency/linearizability/formats/kv-append.ts';
+import type { LogFault, LogResult } from '../../src/toolkit/consistency/linearizability/formats/log.ts';
+import { appendModel } from '../../src/toolkit/consistency/linearizability/models/append.ts';
+import { casModel } from '../../src/toolkit/consistency/linearizability/models/compare-and-set.ts';
+import type { Model } from '../../src/toolkit/consistency/linearizability/operation.ts';
+import { shrink } from '../../src/toolkit/consistency/linearizability/shrink.ts';
+import { tell, type Story } from '../../src/toolkit/consistency/linearizability/story.ts';
 
 /**
  * `line`: where it shows. Of a history that is linearizable, or about which nothing is known, the

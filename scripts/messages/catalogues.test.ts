@@ -34,8 +34,8 @@ test.each([
 });
 
 test('a call that lacks a value, or that splices its English, is refused', () => {
-  expect(() => callsIn('words.ts', `t('a', 'Hi {name}')`)).toThrow(/words.ts:1: .*parameters \(name\)/);
-  expect(() => callsIn('words.ts', `t('a', 'Hi ' + name)`)).toThrow('string literals');
+  expect(() => callsIn('strings.ts', `t('a', 'Hi {name}')`)).toThrow(/strings.ts:1: .*parameters \(name\)/);
+  expect(() => callsIn('strings.ts', `t('a', 'Hi ' + name)`)).toThrow('string literals');
 });
 
 function inlineTextOf(path: string): string[] {
@@ -57,7 +57,7 @@ function inlineTextOf(path: string): string[] {
 
 test('no template of the app has text of its own', () => {
   const files = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter(
-    name => /^(?:app|ui|loom|guests)\b.*\.ts$/.test(name) && !/\btest(?:ing)?\b/.test(name),
+    name => /^(?:app|ui|recording.diagram|guests)\b.*\.ts$/.test(name) && !/\btest(?:ing)?\b/.test(name),
   );
   expect(files.flatMap(name => inlineTextOf(`src/${name}`))).toEqual([]);
 });

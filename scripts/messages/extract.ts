@@ -1,11 +1,11 @@
-/** Finds the calls of `t()` and `rich()` in words files, for the catalogues and for the build. */
+/** Finds the calls of `t()` and `rich()` in strings files, for the catalogues and for the build. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizePath, parseSync, Visitor, type ESTree } from 'vite';
 import { parametersOf } from './icu.ts';
 
 /** .dependency-cruiser.cjs lets no other file import src/ui/messages.ts. */
-export const wordsFile = /(?:^|[/-])words\.ts$/;
+export const wordsFile = /(?:^|[/-])strings\.ts$/;
 
 export interface MessageCall {
   readonly id: string;

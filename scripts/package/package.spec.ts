@@ -7,9 +7,9 @@ import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePort } from '../../e2e/server.ts';
-import { expect, test } from '../../e2e/test.ts';
-import { Writer } from '../../e2e/writer.ts';
+import { freePort } from '../../e2e/support/server.ts';
+import { expect, test } from '../../e2e/support/test.ts';
+import { Writer } from '../../e2e/support/writer.ts';
 
 const [program = '', ...first] = JSON.parse(process.env.PEERLOOM_COMMAND ?? '[]') as string[];
 

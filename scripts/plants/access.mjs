@@ -1,7 +1,7 @@
 /** A bug for each rule about admins, pairing, recovery and erasing (docs/adr/0010). */
 const ERASURE = 'src/space/erasure/erasure.ts';
 const MOVE = 'src/space/erasure/move.ts';
-const GATE = 'src/replica/locks/gate.ts';
+const GATE = 'src/replica/access/gate.ts';
 const plant = (rule, name, says, file, ...edits) => ({ rule, name, says, file, edits });
 
 /** The scenario `year` finds these. LOCK27, LOCK30 and LOCK31 are in `year.mjs`. */
@@ -37,19 +37,22 @@ export const rulePlants = [
     'src/space/mailbox/status.ts',
     [' || lacksLock(context)', ''],
   ),
-  plant('LOCK25', 'anybody-is-admin', 'any writer’s lock counts', 'src/sync/locks/access.ts', [
+  plant('LOCK25', 'anybody-is-admin', 'any writer’s lock counts', 'src/sync/access/access.ts', [
     'adminsIn(one).includes(authority)',
     'true',
   ]),
-  plant('LOCK26', 'root-outlives-admin', 'a removed admin can still sign', 'src/space/locks/sign-lock.ts', [
-    'admins.ever.every(key => staying.has(key))',
-    'true',
-  ]),
+  plant(
+    'LOCK26',
+    'root-outlives-admin',
+    'a removed admin can still sign',
+    'src/space/access/sign-access-list.ts',
+    ['admins.ever.every(key => staying.has(key))', 'true'],
+  ),
   plant(
     'LOCK28',
     'rivals-unheard',
     'admins who share only a mailbox miss each other’s locks',
-    'src/mailbox/handover.ts',
+    'src/services/mailbox/handover.ts',
     ['if (mayHaveRivals)', 'if (false)'],
   ),
   plant(
@@ -81,21 +84,24 @@ export const rulePlants = [
     'ERASE8',
     'follows-older-root',
     'an offer from before an erasure is followed',
-    'src/space/locks/rivals.ts',
+    'src/space/access/rivals.ts',
     ['generationUnder(locks) <', 'Infinity <'],
   ),
-  plant('ERASE9', 'revisions-stay', 'the store keeps its earlier values', 'src/replica/group/renewal.ts', [
-    'machine.value.dropRevisions();',
-    '',
-  ]),
+  plant(
+    'ERASE9',
+    'revisions-stay',
+    'the store keeps its earlier values',
+    'src/replica/raft-group/renewal.ts',
+    ['machine.value.dropRevisions();', ''],
+  ),
   plant(
     'ERASE11',
     'carried-for-anybody',
     'a writer types in another’s current log',
-    'src/sync/locks/carried.ts',
+    'src/sync/access/carried.ts',
     ['< generationOf(carrier)', '<= generationOf(carrier)'],
   ),
-  plant('LOCK28', 'rivals-swap', 'two admins each go to the other’s root', 'src/sync/locks/succession.ts', [
+  plant('LOCK28', 'rivals-swap', 'two admins each go to the other’s root', 'src/sync/access/succession.ts', [
     'isRival && ',
     'false && ',
   ]),

@@ -1,9 +1,9 @@
-/** Bugs to plant in src/blobs (docs/adr/0010). The scenario `files` must find them. */
+/** Bugs to plant in src/services/files (docs/adr/0010). The scenario `files` must find them. */
 const plant = (name, says, file, ...edits) => ({
   name,
   area: 'files',
   says,
-  file: `src/blobs/${file}`,
+  file: `src/services/files/${file}`,
   edits,
 });
 

@@ -3,7 +3,7 @@ const plant = (name, says, story, file, ...edits) => ({
   name,
   says,
   story,
-  file: `src/replica/group/${file}`,
+  file: `src/replica/raft-group/${file}`,
   edits,
 });
 
@@ -12,7 +12,7 @@ export const plants = [
     'highest-epoch-wins',
     'a charter is ranked by its number, whatever locks it names and whichever device signed it',
     'cyBringsElisCharter',
-    'charter-signing.ts',
+    'epoch-signing.ts',
     ['if (locksHash !== locksHashOf(this.#host) || !mayWrite(this.#host, record.signer)) return false;', ''],
     ['own === undefined || own.locksHash !== locksHash', 'own === undefined'],
   ),
@@ -20,7 +20,7 @@ export const plants = [
     'removed-device-signs',
     'a charter that names the locks in force counts, whichever device signed it',
     'cyBringsElisCharter',
-    'charter-signing.ts',
+    'epoch-signing.ts',
     [' || !mayWrite(this.#host, record.signer)', ''],
   ),
   plant('reader-votes', 'every device with a link is a member', 'readerWantsAVote', 'writers.ts', [

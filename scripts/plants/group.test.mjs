@@ -5,7 +5,7 @@ import { plants } from './group.mjs';
 import { testFit } from './suite.mjs';
 
 const named = plants.map(plant => [plant.name, plant]);
-/** What each story ends in once its bug is planted. src/replica/group/locks.test.ts has the right end. */
+/** What each story ends in once its bug is planted. src/replica/raft-group/access.test.ts has the right end. */
 const harm = {
   cyBringsElisCharter: { areInAnasGroup: [false, false] },
   readerWantsAVote: { votes: true },
@@ -14,7 +14,11 @@ const harm = {
 testFit(plants);
 
 test.each(named)('%s is found', { tags: 'rest' }, async (_name, plant) => {
-  const { script, remove } = await bundle('src/replica/group/locks.testing.ts', 'peerloom-group', plant);
+  const { script, remove } = await bundle(
+    'src/replica/raft-group/access.testing.ts',
+    'peerloom-group',
+    plant,
+  );
   try {
     const stories = await import(pathToFileURL(script).href);
     expect(await stories[plant.story]()).toMatchObject(harm[plant.story]);

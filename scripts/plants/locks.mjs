@@ -1,5 +1,5 @@
 /**
- * Bugs to plant in locks (docs/adr/0010); each name begins with the rule of src/sync/locks/SPEC.md
+ * Bugs to plant in locks (docs/adr/0010); each name begins with the rule of src/sync/access/SPEC.md
  * that it breaks.
  */
 const plant = (name, fromSeed, says, file, ...edits) => ({
@@ -13,14 +13,14 @@ const plant = (name, fromSeed, says, file, ...edits) => ({
 const [access, aside, keys, keyring, notes, records, succession] = [
   'access',
   'aside',
-  'lock-keys',
+  'key-rotation',
   'keyring',
   'notes',
   'records',
   'succession',
-].map(name => `src/sync/locks/${name}.ts`);
-const gate = 'src/replica/locks/gate.ts';
-const spaceLocks = 'src/space/locks/space-locks.ts';
+].map(name => `src/sync/access/${name}.ts`);
+const gate = 'src/replica/access/gate.ts';
+const spaceLocks = 'src/space/access/space-access.ts';
 const runtime = 'src/space/runtime/space-runtime.ts';
 
 /**
@@ -83,9 +83,9 @@ export const lockPlants = [
     'lock5-removed-listed-again',
     16,
     'the next lock lists every device that has a log',
-    'src/replica/locks/new-lock.ts',
+    'src/replica/access/new-access-list.ts',
     [' && gate?.mayWrite(body.deviceKey) !== false', ''],
-    [' || replica.gate?.mayWrite(key) === false', '', 'src/space/locks/log-ends.ts'],
+    [' || replica.gate?.mayWrite(key) === false', '', 'src/space/access/log-ends.ts'],
   ),
   plant(
     'lock5-links-stay-open',
@@ -180,7 +180,7 @@ export const lockPlants = [
     'a tab that slept through its device’s lock links under the old key',
     spaceLocks,
     ['await this.reread();\n    } while', '} while'],
-    ['await this.current();', 'await this.#news;', 'src/space/services/locks.ts'],
+    ['await this.current();', 'await this.#news;', 'src/space/services/access.ts'],
   ),
   plant(
     'lock19-old-link-sends',
@@ -197,7 +197,7 @@ export const lockPlants = [
     'lock21-one-owner-told',
     1064,
     'a conflict stays with the members of the epoch that lost',
-    'src/bookings/wish-desk.ts',
+    'src/services/bookings/request-submitter.ts',
     ['if (conflicts.length > 0)', 'if (false)'],
   ),
 ];

@@ -1,6 +1,6 @@
 /** Bugs to plant in the exchange with a mailbox (docs/adr/0010). */
-const EXCHANGE = 'src/mailbox/exchange.ts';
-const INVENTORY = 'src/mailbox/inventory.ts';
+const EXCHANGE = 'src/services/mailbox/exchange.ts';
+const INVENTORY = 'src/services/mailbox/inventory.ts';
 const plant = (name, fromSeed, says, file, ...edits) => ({
   name,
   area: 'mailbox',
@@ -15,7 +15,7 @@ export const mailboxPlants = [
     'if (own !== undefined && equalBytes(own.signature, signature)) return true;',
     'if (own !== undefined) return true;',
   ]),
-  plant('voucher-not-verified', 42, 'any part may claim to be a writer’s', 'src/mailbox/parts.ts', [
+  plant('voucher-not-verified', 42, 'any part may claim to be a writer’s', 'src/services/mailbox/parts.ts', [
     "device: isVouched ? toHex(deviceKey) : ''",
     'device: toHex(deviceKey)',
   ]),
@@ -31,14 +31,14 @@ export const mailboxPlants = [
     'forks-by-number',
     0,
     'two branches of a forked log count as the same batches',
-    'src/mailbox/coverage.ts',
+    'src/services/mailbox/coverage.ts',
     ['[tip, ...log.forebearsOf(tip)]', 'log.branchesOf(log.authorOf(tip)).map(({ name }) => name)'],
   ),
   plant(
     'anybody-replaces',
     4,
     'the space’s key is enough to delete a part',
-    'src/mailbox/admission.ts',
+    'src/services/mailbox/admission.ts',
     ['replaced.has(part.id) && part.owner !== owner', 'false'],
     ['part.id !== id && part.owner === owner &&', 'part.id !== id &&'],
   ),

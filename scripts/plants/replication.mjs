@@ -1,11 +1,11 @@
-/** Bugs to plant in src/replication (docs/adr/0010), by the scenario that must find them. */
+/** Bugs to plant in src/toolkit/replication (docs/adr/0010), by the scenario that must find them. */
 const plantIn =
   folder =>
   (name, says, file, ...edits) => ({
     name,
     area: 'replication',
     says,
-    file: `src/replication/${folder}${file}`,
+    file: `src/toolkit/replication/${folder}${file}`,
     edits,
   });
 const [shared, group, quorum] = ['', 'primary-backup/', 'quorum/'].map(plantIn);

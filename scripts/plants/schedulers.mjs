@@ -3,7 +3,7 @@ const plant = (name, says, file, ...edits) => ({
   name,
   area: 'scheduler',
   says,
-  file: `src/consistency/schedulers/${file}`,
+  file: `src/toolkit/consistency/schedulers/${file}`,
   edits,
 });
 

@@ -13,8 +13,8 @@ const assertionIn = (service, fromSeed, file, opening) =>
   ]);
 
 export const yearPlants = [
-  assertionIn('mailbox', 0, 'mailbox/exchange', '*compact(): Steps<MailboxFailure | undefined> {'),
-  assertionIn('archive', 0, 'mailbox/archive', '*step(): Steps<boolean> {'),
+  assertionIn('mailbox', 0, 'services/mailbox/exchange', '*compact(): Steps<MailboxFailure | undefined> {'),
+  assertionIn('archive', 0, 'services/mailbox/archive', '*step(): Steps<boolean> {'),
   assertionIn('mailbox-files', 1, 'space/mailbox/mailbox-files', 'while (this.#isOn) {'),
   assertionIn('files', 1, 'space/files/file-driver', 'const { node, store } = running;'),
   assertionIn(
@@ -23,12 +23,12 @@ export const yearPlants = [
     'guests/members/service',
     'async #round(signal: AbortSignal): Promise<void> {',
   ),
-  assertionIn('locks', 0, 'space/locks/space-locks', 'async #follow(way: LockTransition): Promise<void> {'),
+  assertionIn('locks', 0, 'space/access/space-access', 'async #follow(way: LockTransition): Promise<void> {'),
   assertionIn('codes', 0, 'space/recovery/codes', 'async #writePointers(): Promise<void> {'),
   assertionIn('person', 0, 'space/recovery/person-sync', 'async #applyIfChanged(): Promise<void> {'),
   assertionIn('erasure', 13, 'space/erasure/move', 'const { log, merged, stamps } = conversion;'),
   assertionIn('history', 10, 'space/history/packer', 'async step(): Promise<boolean> {'),
-  assertionIn('group', 0, 'space/services/group', '#join(seat: Seat, fence?: SeatFence): void {'),
+  assertionIn('group', 0, 'space/services/raft-group', '#join(seat: Seat, fence?: SeatFence): void {'),
   assertionIn('decisions', 0, 'space/services/decisions', 'tick(): void {'),
   assertionIn('bookings', 0, 'space/services/bookings', '#recordDeciders(): void {'),
   assertionIn('takeover', 0, 'space/services/takeover', '#replacesRemoved(): boolean {'),
@@ -37,14 +37,14 @@ export const yearPlants = [
     'seat-without-fence',
     0,
     'a tab that thaws goes on as the first seat’s member',
-    'src/space/services/group.ts',
+    'src/space/services/raft-group.ts',
     ['fence?.around(groupHost) ?? groupHost', 'groupHost'],
   ),
   plant(
     'stall-unnoticed',
     0,
     'a tab that thaws answers reads before it checks its token',
-    'src/space/services/seat-fence.ts',
+    'src/space/services/member-fence.ts',
     ['gapMs <= stallMs', 'true'],
   ),
   plant('second-child-replaces-first', 1, 'a changed name asks nothing', 'src/guests/client.ts', [
@@ -55,7 +55,7 @@ export const yearPlants = [
     'request-loses-its-place',
     0,
     'requests are served in the order of the latest answers',
-    'src/guests/queue.ts',
+    'src/services/guest-links/queue.ts',
     ['.sort((a, b) => a.at - b.at)', ''],
   ),
   plant('closing-drops-answers', 9, 'a closed poll takes nothing in', 'src/guests/members/intake.ts', [
@@ -101,10 +101,13 @@ export const yearPlants = [
     'clashing.has(name)',
     'false',
   ]),
-  plant('visitors-hold-tickets', 0, 'absent members keep free places', 'src/bookings/places-alike.ts', [
-    'hasOfflineSignUp(document) &&',
-    '',
-  ]),
+  plant(
+    'visitors-hold-tickets',
+    0,
+    'absent members keep free places',
+    'src/services/bookings/places-alike.ts',
+    ['hasOfflineSignUp(document) &&', ''],
+  ),
   plant(
     'clock-cancels-booking',
     0,
@@ -125,7 +128,7 @@ export const yearPlants = [
     'checkpoint-after-erasing',
     10,
     'a checkpoint that is stored just after the move brings the erased logs back',
-    'src/replica/locks/gate.ts',
+    'src/replica/access/gate.ts',
     ['return logs.some(', 'return false && logs.some('],
     ['generation === 0 ||', 'true ||', 'src/space/runtime/open-stored.ts'],
   ),
@@ -140,7 +143,7 @@ export const yearPlants = [
     'words-not-salvaged',
     0,
     'what was written on a false checkpoint is lost',
-    'src/space/history/guest/salvage.ts',
+    'src/space/history/joiner/salvage.ts',
     ["if (note.isFalse || lost !== '')", 'if (false)'],
   ),
   plant('handover-only-while-on', 26, 'no lock is left in a mailbox that was switched off', HANDOVER, [
@@ -162,21 +165,21 @@ export const yearPlants = [
     'parts-not-withdrawn',
     1,
     'a space that is gone for good stays on the server',
-    'src/mailbox/exchange.ts',
+    'src/services/mailbox/exchange.ts',
     ['return (yield* this.#uploader.put([], data)) === undefined;', 'return true;'],
   ),
   plant(
     'removed-keeps-linking',
     0,
     'a device that knows of its removal still makes links',
-    'src/space/locks/space-locks.ts',
+    'src/space/access/space-access.ts',
     ['return this.#next.leftOut !== undefined;', 'return false;'],
   ),
   plant('files-left-out', 1, 'a device may close although the mailbox lacks its files', PROMISES, [
     'status.filesLeftOut.length === 0',
     'true',
   ]),
-  plant('claims-never-age', 835, 'a lost device counts as a copy for good', 'src/blobs/policy.ts', [
+  plant('claims-never-age', 835, 'a lost device counts as a copy for good', 'src/services/files/policy.ts', [
     'claimDaysMax = 30',
     'claimDaysMax = 3000',
   ]),
@@ -240,25 +243,28 @@ export const yearPlants = [
     'promotion-renamed',
     0,
     'a guest moves up under a name that their answer lacks',
-    'src/bookings/waiting-list.ts',
+    'src/services/bookings/waiting-list.ts',
     ['yield single;', 'yield attemptName(single, 0);'],
   ),
-  plant('release-ignored', 0, 'released tickets stay with their device', 'src/bookings/places-alike.ts', [
-    '(released.has(name) || removed',
-    '(false || removed',
-  ]),
+  plant(
+    'release-ignored',
+    0,
+    'released tickets stay with their device',
+    'src/services/bookings/places-alike.ts',
+    ['(released.has(name) || removed', '(false || removed'],
+  ),
   plant(
     'no-lineage',
     12,
     'an absent member ignores the offer of somebody who joined later',
-    'src/space/locks/lock-context.ts',
+    'src/space/access/rotation-context.ts',
     ['bytes instanceof Uint8Array', 'false'],
   ),
   plant(
     'rival-root-readmits',
     9,
     'following another admin’s root lets a removed device back in',
-    'src/space/locks/rivals.ts',
+    'src/space/access/rivals.ts',
     ['writers?.has(key) === false', 'false'],
   ),
   plant(

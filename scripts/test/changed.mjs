@@ -4,7 +4,7 @@
  */
 import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join, sep } from 'node:path';
 import { ROOT, binOf, run } from '../run.mjs';
 
 /** A pattern of changed files, and the tests that depend on them without importing them. */
@@ -12,7 +12,7 @@ export const DEPENDANTS = [
   [/./, 'scripts/docs.test.ts'],
   [/^SECURITY\.md$/, 'scripts/security.test.ts'],
   [
-    /^api\/|README\.md$|^(?:headless|signaling-server|src\/(?:crdt|consensus|replication|space|workspace))\//,
+    /^api\/|README\.md$|^(?:headless|signaling-server|src\/(?:crdt|consensus|toolkit|space|workspace))\//,
     'scripts/package.test.ts',
   ],
   [
@@ -22,27 +22,27 @@ export const DEPENDANTS = [
   ],
   [/^docs\/handbook\.md$/, 'src/lab/handbook.test.ts'],
   [
-    /^src\/(?:sim|sync|replica|membership|consensus|replication|mailbox|blobs)\//,
+    /^src\/(?:sim|sync|replica|membership|consensus|toolkit\/replication|services\/(?:mailbox|files))\//,
     'scripts/sim/swarms.test.mjs',
   ],
   [
     /^src\/(?:app|ui|space|replica|net|storage)\/|^signaling-server\/|^index\.html$|^vite\.config/,
-    'e2e/writing-together.spec.ts',
+    'e2e/editor/writing-together.spec.ts',
   ],
-  [/^src\/(?:lab|loom|experiment)\/|^lab\./, 'e2e/lab.spec.ts'],
-  [/\/precache\.ts$|^src\/lab\/page\/(?:offline|service-worker)\.ts$/, 'e2e/lab-offline.spec.ts'],
+  [/^src\/(?:lab|recording)\/|^lab\./, 'e2e/lab/lab.spec.ts'],
+  [/\/precache\.ts$|^src\/lab\/page\/(?:offline|service-worker)\.ts$/, 'e2e/lab/lab-offline.spec.ts'],
   [
-    /^(?:src|examples)\/coursework\//,
-    'src/coursework/check.test.ts',
-    'src/coursework/maelstrom.test.ts',
-    'src/coursework/mutants/mutants.test.ts',
-    'src/coursework/workloads/workloads.test.ts',
-    'src/coursework/virtual/environment.test.ts',
-    'e2e/lab-run.spec.ts',
+    /^(?:src\/toolkit|examples)\/coursework\//,
+    'src/toolkit/coursework/check.test.ts',
+    'src/toolkit/coursework/maelstrom.test.ts',
+    'src/toolkit/coursework/mutants/mutants.test.ts',
+    'src/toolkit/coursework/workloads/workloads.test.ts',
+    'src/toolkit/coursework/virtual/environment.test.ts',
+    'e2e/lab/lab-run.spec.ts',
   ],
-  [/^src\/workspace\//, 'e2e/card-bot.spec.ts'],
-  [/^headless\//, 'e2e/always-on.spec.ts'],
-  [/^examples\/.*\.html$/, 'e2e/examples.spec.ts'],
+  [/^src\/workspace\//, 'e2e/library/card-bot.spec.ts'],
+  [/^headless\//, 'e2e/storage/always-on.spec.ts'],
+  [/^examples\/.*\.html$/, 'e2e/library/examples.spec.ts'],
 ];
 
 /** What differs from the commit at which HEAD left `ref`, including uncommitted and new files. */
@@ -66,11 +66,11 @@ export function selectionFor(files, allSpecs) {
   const listed = DEPENDANTS.flatMap(([pattern, ...tests]) =>
     sources.some(file => pattern.test(file)) ? tests : [],
   );
-  // A change in src/app/vault/ also selects e2e/vault.spec.ts.
+  // A change in src/app/vault/ also selects e2e/storage/vault.spec.ts.
   const folders = new Set(
     sources.filter(file => file.startsWith('src/')).flatMap(file => file.split('/').slice(1, -1)),
   );
-  const isNamed = spec => folders.has(spec.replace(/^e2e\/|\.spec\.ts$/g, ''));
+  const isNamed = spec => folders.has(basename(spec, '.spec.ts'));
   return {
     related: [...files, ...listed.filter(test => !test.startsWith('e2e/'))],
     specs: allSpecs.filter(spec => listed.includes(spec) || isNamed(spec)),
@@ -85,13 +85,15 @@ async function changedSpecs(base) {
   const args = ['test', `--only-changed=${base}`, '--list', '--pass-with-no-tests'];
   const { ok, output } = await run(binOf('@playwright/test', 'playwright'), args);
   if (!ok) throw new Error(output);
-  return [...new Set(output.match(/[\w-]+\.spec\.ts/g))].map(name => `e2e/${name}`);
+  return [...new Set(output.match(/[\w/-]+\.spec\.ts/g))].map(name => `e2e/${name}`);
 }
 
 /** @param {string} ref */
 export async function affectedSince(ref) {
   const filesIn = (folder, ending) =>
-    readdirSync(join(ROOT, folder)).flatMap(name => (name.endsWith(ending) ? `${folder}/${name}` : []));
+    readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
+      .filter(name => name.endsWith(ending) && !/^(?:screenshots|failover)\b|node_modules/.test(name))
+      .map(name => `${folder}/${name.replaceAll(sep, '/')}`);
   const { base, files } = changesSince(ref);
   const { related, specs, touchesCode } = selectionFor(files, filesIn('e2e', '.spec.ts'));
   // Planted bugs patch the text of the sources.

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../run.mjs';
 import { changesSince, DEPENDANTS, selectionFor } from './changed.mjs';
 
-const specs = ['e2e/lab.spec.ts', 'e2e/vault.spec.ts', 'e2e/writing-together.spec.ts'];
+const specs = ['e2e/lab/lab.spec.ts', 'e2e/storage/vault.spec.ts', 'e2e/editor/writing-together.spec.ts'];
 
 test('every listed test exists', () => {
   expect(DEPENDANTS.flatMap(([, ...tests]) => tests).filter(file => !existsSync(join(ROOT, file)))).toEqual(

@@ -4,7 +4,7 @@
  */
 import type { ServerResponse } from 'node:http';
 import process from 'node:process';
-import { metric, type Metrics } from './metrics.ts';
+import { metric, type Metrics } from '../limits/metrics.ts';
 
 export interface MailboxHealth {
   /** The system's code, if the folder cannot be written. */

@@ -8,9 +8,9 @@
  */
 import { X509Certificate } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { signalingPath } from '../src/net/signaling.ts';
-import { forwardedAddress } from './addresses.ts';
-import type { Admission } from './admission.ts';
+import { signalingPath } from '../../src/net/signaling.ts';
+import { forwardedAddress } from '../limits/addresses.ts';
+import type { Admission } from '../admission.ts';
 import { answer } from './static.ts';
 
 type Kind = 'host' | 'origin' | 'upgrade' | 'path' | 'certificate' | 'forwarded';

@@ -8,7 +8,7 @@
  * have the app installed are offered a new version.
  */
 import { createHash } from 'node:crypto';
-import { signalingPath } from '../src/net/signaling.ts';
+import { signalingPath } from '../../src/net/signaling.ts';
 
 /** The place in index.html. */
 const PLACE = /(<meta name="peerloom-signaling" content=")(")/;

@@ -1,6 +1,6 @@
 /** Loads the files of `--tls` again when they change. It polls, since certbot swaps links that a watcher would miss. */
 import { X509Certificate } from 'node:crypto';
-import { readKeyPair } from './options.mjs';
+import { readKeyPair } from '../options.mjs';
 import type { KeyPair } from './tls-port.ts';
 
 export const renewalCheckMs = 10_000;

@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { selfSigned } from '../e2e/self-signed.ts';
-import { encodeClientMessage } from '../src/net/signaling.ts';
-import { alice, ask, Harness, topic } from './harness.ts';
+import { selfSigned } from '../../e2e/hosting/self-signed.ts';
+import { encodeClientMessage } from '../../src/net/signaling.ts';
+import { alice, ask, Harness, topic } from '../harness.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'peerloom-server-'));
 const distDir = join(folder, 'dist');

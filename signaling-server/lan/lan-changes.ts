@@ -1,5 +1,5 @@
 /** `--lan` on a laptop, whose address changes with the network. Node has no event for that, so it polls. */
-import { errorMessage } from '../src/base/errors.ts';
+import { errorMessage } from '../../src/base/errors.ts';
 
 export const lanCheckMs = 5000;
 

@@ -3,9 +3,9 @@ import { X509Certificate } from 'node:crypto';
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
-import { unlessDiskFull } from './full-disk.ts';
-import { readKeyPair } from './options.mjs';
-import type { KeyPair } from './tls-port.ts';
+import { unlessDiskFull } from '../limits/full-disk.ts';
+import { readKeyPair } from '../options.mjs';
+import type { KeyPair } from '../http/tls-port.ts';
 
 const dayMs = 24 * 3_600_000;
 /** Apple's devices refuse certificates that last more than 825 days. */

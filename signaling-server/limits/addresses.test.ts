@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import { isIPv6 } from 'node:net';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { toHex } from '../src/base/bytes.ts';
+import { toHex } from '../../src/base/bytes.ts';
 import { addressBytes, addressKey, callerOf } from './addresses.ts';
 
 const requestWith = (forwarded: string | undefined, remoteAddress: string): IncomingMessage =>

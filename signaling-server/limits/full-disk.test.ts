@@ -6,11 +6,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { pushKeysOf } from '../src/push/client.ts';
-import { alice, ask, Harness } from './harness.ts';
-import { Mailboxes } from './mailboxes/mailboxes.ts';
-import { Uploader } from './mailboxes/uploader.testing.ts';
-import { Ringer } from './push/ringer.ts';
+import { pushKeysOf } from '../../src/services/push/client.ts';
+import { alice, ask, Harness } from '../harness.ts';
+import { Mailboxes } from '../mailboxes/mailboxes.ts';
+import { Uploader } from '../mailboxes/uploader.testing.ts';
+import { Ringer } from '../push/ringer.ts';
 
 /** A child holds the mount, and this process reaches it through the child's root. */
 async function smallDisk(): Promise<string> {

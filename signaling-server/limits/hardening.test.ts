@@ -3,19 +3,19 @@ import { once } from 'node:events';
 import { createSocket } from 'node:dgram';
 import { connect, type Socket } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
-import { signalBytesMax } from '../src/base/limits.ts';
+import { signalBytesMax } from '../../src/base/limits.ts';
 import {
   decodeXorAddress,
   encodeStun,
   stunAttribute,
   decodeStun,
   type StunMessage,
-} from '../src/net/stun.ts';
-import { encodeClientMessage, signalingTextBytesMax, type ServerMessage } from '../src/net/signaling.ts';
-import { alice, ask, bob, carol, Harness, topic, until, type Client } from './harness.ts';
-import { turnCredentials } from './ice-servers.ts';
-import { faultsMax } from './relay.ts';
-import type { SignalingServer } from './server.ts';
+} from '../../src/net/stun.ts';
+import { encodeClientMessage, signalingTextBytesMax, type ServerMessage } from '../../src/net/signaling.ts';
+import { alice, ask, bob, carol, Harness, topic, until, type Client } from '../harness.ts';
+import { turnCredentials } from '../ice-servers.ts';
+import { faultsMax } from '../relay.ts';
+import type { SignalingServer } from '../server.ts';
 
 const harness = new Harness({ withoutStun: true });
 const raws: Socket[] = [];

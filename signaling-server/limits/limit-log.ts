@@ -1,5 +1,5 @@
 /** Logs which limit is behind a refusal. Every refusal is counted, so this goes by the counters. Mailboxes log their own. */
-import { roomPeersMax } from '../src/base/limits.ts';
+import { roomPeersMax } from '../../src/base/limits.ts';
 import type { ServerLimits } from './limits.mjs';
 import type { Family } from './metrics.ts';
 import type { Log } from './throttled-log.ts';

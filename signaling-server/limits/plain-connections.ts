@@ -9,7 +9,7 @@
  */
 import type { Server, Socket } from 'node:net';
 import { addressKey } from './addresses.ts';
-import type { Admission } from './admission.ts';
+import type { Admission } from '../admission.ts';
 import type { Metrics } from './metrics.ts';
 
 export class PlainConnections {

@@ -25,8 +25,8 @@ import {
   unlessMissing,
   writeDurably,
 } from '../../src/space/process/durable-files.ts';
-import { partIdOf, type Part } from '../../src/mailbox/messages.ts';
-import { unlessDiskFull } from '../full-disk.ts';
+import { partIdOf, type Part } from '../../src/services/mailbox/messages.ts';
+import { unlessDiskFull } from '../limits/full-disk.ts';
 
 export const hashing = { sha256: (bytes: Uint8Array) => createHash('sha256').update(bytes).digest() };
 

@@ -1,10 +1,10 @@
 /** The mailboxes of a plain `npm start`. Nobody has chosen to store other people's data, so they serve only this computer. */
 import type { IncomingHttpHeaders } from 'node:http';
 import { errorMessage } from '../../src/base/errors.ts';
-import { hostNameOf } from '../headers.ts';
+import { hostNameOf } from '../http/headers.ts';
 import type { MailboxHost, MailboxParts } from '../server.ts';
 import { Mailboxes } from './mailboxes.ts';
-import { isLoopback } from '../addresses.ts';
+import { isLoopback } from '../limits/addresses.ts';
 
 const proxyHeader = /^(?:forwarded|via|x-forwarded-.*|.*-(?:real|client|connecting)-ip)$/;
 

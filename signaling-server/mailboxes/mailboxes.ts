@@ -1,13 +1,13 @@
 /**
  * `--mailboxes DIR`: keeps sealed parts for spaces whose members are not online together. The rules
- * are in src/mailbox/admission.ts; this file adds HTTP, signatures and the host's limits.
+ * are in src/services/mailbox/admission.ts; this file adds HTTP, signatures and the host's limits.
  */
 import { createHmac, createPublicKey, verify } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { fromHex } from '../../src/base/bytes.ts';
 import { isWeakKey } from '../../src/base/weak-keys.ts';
-import { admit, chargesOf, pageOf } from '../../src/mailbox/admission.ts';
-import { mailboxNameOf, mayPut } from '../../src/mailbox/keys.ts';
+import { admit, chargesOf, pageOf } from '../../src/services/mailbox/admission.ts';
+import { mailboxNameOf, mayPut } from '../../src/services/mailbox/keys.ts';
 import {
   decodeRequest,
   encodeAnswer,
@@ -22,14 +22,14 @@ import {
   keptDaysHeader,
   protocolVersion,
   versionHeader,
-} from '../../src/mailbox/messages.ts';
+} from '../../src/services/mailbox/messages.ts';
 import type { FolderMarkers, MailboxHost, MailboxParts } from '../server.ts';
-import { throttledLog, type Log } from '../throttled-log.ts';
-import { TokenBuckets } from '../token-buckets.ts';
+import { throttledLog, type Log } from '../limits/throttled-log.ts';
+import { TokenBuckets } from '../limits/token-buckets.ts';
 import { hashing, MailboxFolder, type StoredPart } from './folder.ts';
-import { deltaOf, digestOf } from '../../src/mailbox/list-delta.ts';
+import { deltaOf, digestOf } from '../../src/services/mailbox/list-delta.ts';
 import { Watchers } from './watchers.ts';
-import type { MailboxHealth } from '../endpoints.ts';
+import type { MailboxHealth } from '../http/endpoints.ts';
 
 const megabyte = 1024 * 1024;
 const dayMs = 24 * 3_600_000;

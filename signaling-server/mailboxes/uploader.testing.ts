@@ -1,6 +1,6 @@
 /** A client of one mailbox that uploads any bytes, for tests and the benchmark. */
 import { generateKeyPairSync, randomBytes, sign } from 'node:crypto';
-import { partIdOf, signedPut, type Fetch, type Put } from '../../src/mailbox/messages.ts';
+import { partIdOf, signedPut, type Fetch, type Put } from '../../src/services/mailbox/messages.ts';
 import { requestOf } from '../../src/space/web/mailbox-http.ts';
 import { hashing } from './folder.ts';
 

@@ -5,7 +5,7 @@ import {
   encodeAnnouncement,
   watchingText,
   type Announcement,
-} from '../../src/mailbox/announcements.ts';
+} from '../../src/services/mailbox/announcements.ts';
 import type { MailboxWatchers, Watcher } from '../relay.ts';
 import type { Cluster } from '../server.ts';
 

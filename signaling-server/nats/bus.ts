@@ -9,8 +9,8 @@
  */
 import { setTimeout as wait } from 'node:timers/promises';
 import type { NatsConnection } from '@nats-io/transport-node';
-import type { Metrics } from '../metrics.ts';
-import type { ServerLimits } from '../limits.mjs';
+import type { Metrics } from '../limits/metrics.ts';
+import type { ServerLimits } from '../limits/limits.mjs';
 import { connectTo } from './connect.ts';
 import { errorMessage } from '../../src/base/errors.ts';
 

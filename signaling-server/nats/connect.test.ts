@@ -5,7 +5,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { selfSigned } from '../../e2e/self-signed.ts';
+import { selfSigned } from '../../e2e/hosting/self-signed.ts';
 import { whyMissing } from '../../scripts/programs.mjs';
 import { connectTo } from './connect.ts';
 import { NatsServer } from './nats-server.testing.ts';

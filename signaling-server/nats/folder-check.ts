@@ -4,7 +4,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import type { Cluster, FolderMarkers } from '../server.ts';
-import type { Log } from '../throttled-log.ts';
+import type { Log } from '../limits/throttled-log.ts';
 
 const subject = 'peerloom.v1.folders';
 /** A network file system may show a new file late. */

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, test, vi, type TestContext } f
 import { roomPeersMax } from '../../src/base/limits.ts';
 import { encodeClientMessage, type ServerMessage } from '../../src/net/signaling.ts';
 import { alice, ask, bob, carol, Harness, topic, type Client } from '../harness.ts';
-import type { ServerLimits } from '../limits.mjs';
+import type { ServerLimits } from '../limits/limits.mjs';
 import { Mailboxes } from '../mailboxes/mailboxes.ts';
 import { readOptions } from '../options.mjs';
 import type { SignalingServer } from '../server.ts';

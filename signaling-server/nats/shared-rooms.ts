@@ -9,8 +9,8 @@
  * Pure and synchronous: bus and clock are handed in.
  */
 import { roomPeersMax } from '../../src/base/limits.ts';
-import type { Metrics } from '../metrics.ts';
-import type { FrameBuckets } from '../frame-buckets.ts';
+import type { Metrics } from '../limits/metrics.ts';
+import type { FrameBuckets } from '../limits/frame-buckets.ts';
 import type { Directed, OtherProcesses, Rooms } from '../rooms.ts';
 import type { Bus } from './bus.ts';
 import { decodeRoomMessage, encodeRoomMessage } from './messages.ts';

@@ -3,7 +3,7 @@
  * since the name of a topic may hold any character, also the wildcards of NATS.
  */
 import { createHash } from 'node:crypto';
-import type { Metrics } from '../metrics.ts';
+import type { Metrics } from '../limits/metrics.ts';
 import { decodeTopicMessage, type Publication } from '../y-webrtc/messages.ts';
 import type { OtherProcesses, Topics } from '../y-webrtc/topics.ts';
 import type { Subjects } from './shared-rooms.ts';

@@ -1,7 +1,7 @@
 /** When each bell is sent to its push service: the quiet time, retries, and the bounds of the queue (PUSH1 to PUSH3). */
 import { createHash } from 'node:crypto';
 import { backoffMs, type Backoff } from '../../src/base/backoff.ts';
-import type { Bell } from '../../src/push/bell.ts';
+import type { Bell } from '../../src/services/push/bell.ts';
 
 /** After a delivery, rings of that bell wait this long, and become one. */
 const quietMs = 10 * 60_000;

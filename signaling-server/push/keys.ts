@@ -3,7 +3,7 @@ import { createPrivateKey, generateKeyPairSync, sign, type JsonWebKey } from 'no
 import { existsSync } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { keyAlgorithm } from '../../src/push/encryption.ts';
+import { keyAlgorithm } from '../../src/services/push/encryption.ts';
 import { createDurably } from '../../src/space/process/durable-files.ts';
 
 export interface ServerKeys {

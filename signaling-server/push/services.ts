@@ -1,7 +1,7 @@
 /** The browser makers' push services: which they are, how they are called, and what their answers mean (RFC 8030). */
 import { nodeFetch } from '../../src/net/node-webrtc/node-fetch.ts';
-import type { Bell } from '../../src/push/bell.ts';
-import type { ServiceOutcome } from '../../src/push/client.ts';
+import type { Bell } from '../../src/services/push/bell.ts';
+import type { ServiceOutcome } from '../../src/services/push/client.ts';
 
 /** Chromium outside its stable channel uses jmt17. */
 const pushHosts =

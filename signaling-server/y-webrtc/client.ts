@@ -4,7 +4,7 @@
  */
 import { assertNever } from '../../src/base/assert.ts';
 import type { RefusedReason, ServerMessage } from '../../src/net/signaling.ts';
-import type { Metrics } from '../metrics.ts';
+import type { Metrics } from '../limits/metrics.ts';
 import type { TopicMessage } from './messages.ts';
 import type { Subscriber, Topics } from './topics.ts';
 

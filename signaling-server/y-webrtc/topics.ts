@@ -4,8 +4,8 @@
  * rooms. It has no sockets, so that tests can use it as it is.
  */
 import { Tally } from '../admission.ts';
-import type { ServerLimits } from '../limits.mjs';
-import { TokenBuckets } from '../token-buckets.ts';
+import type { ServerLimits } from '../limits/limits.mjs';
+import { TokenBuckets } from '../limits/token-buckets.ts';
 import { encodePublication, type Publication } from './messages.ts';
 
 /** One socket as the topics see it. */

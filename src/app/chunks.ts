@@ -40,20 +40,20 @@ export const load = {
   packs: () => import('../space/tab/tab-history.ts'),
 
   // Once the page is shown and can be written on.
-  beside: () => import('./workspace/beside.ts'),
-  agreement: () => import('./runtime/agreement.ts'),
+  beside: () => import('./shell/beside.ts'),
+  agreement: () => import('./runtime/raft-group-services.ts'),
   /** Once the log has a second author. */
   upkeep: () => import('./runtime/upkeep.ts'),
   mailbox: () => import('./mailbox/local-mailbox.ts'),
   offlineApp: () => import('./runtime/offline-app.ts'),
-  tools: () => import('./workspace/tools.ts'),
+  tools: () => import('./shell/tools.ts'),
   clipboard: () => import('./clipboard/clipboard.ts'),
   writingAids: () => import('./page/writing-aids.ts'),
   /** The page to read. It is there before anybody asks for it, so that it opens at once. */
   reading: () => import('./page/ws-reading.ts'),
 
   /** What is printed: the browser's own menu does not wait for it. */
-  paper: () => import('./files/print.ts'),
+  paper: () => import('./export/print.ts'),
 
   // On first use.
   /** In a space that has files, or gets one. */
@@ -69,23 +69,23 @@ export const load = {
   doctor: () => import('./network/ws-doctor.ts'),
   /** Renaming, in the list, a document that people may have voted or booked in. */
   editing: () => import('./documents/editing.ts'),
-  files: () => import('./files/files.ts'),
+  files: () => import('./export/files.ts'),
   find: () => import('./editor/find.ts'),
   /** In a space that has a guest link, or gets one. */
   guests: () => import('./guests/guests.ts'),
   /** With the first lecture. */
-  hall: () => import('./network/hall/ws-hall.ts'),
+  hall: () => import('./network/lecture/ws-hall.ts'),
   /** Instead of the app, on a page that is not a secure context. */
   insecure: () => import('./sharing/ws-insecure.ts'),
   /** With the first file that somebody brings. */
-  intake: () => import('./intake/ws-intake.ts'),
+  intake: () => import('./import/ws-intake.ts'),
   history: () => Promise.all([import('./history/ws-history.ts'), loadTimeline()]),
   /** The way in for guests. */
   joining: () => Promise.all([import('./sharing/ws-joining.ts'), import('./sharing/ws-waiting.ts')]),
   /** In a space that has a lock, and under the link in the share dialog. */
-  locks: kept(() => import('./locks/lock-screens.ts')),
+  locks: kept(() => import('./access/access-screens.ts')),
   /** With the network view: the Lab's picture of what happened when. */
-  loom: () => import('./network/loom/ws-loom.ts'),
+  loom: () => import('./network/diagram/ws-loom.ts'),
   merge: () => Promise.all([import('./merge/ws-merged.ts'), loadTimeline()]),
   network: () => import('./network/ws-network.ts'),
   /** With the first who says that two devices are theirs, or releases what another has booked. */
@@ -94,13 +94,13 @@ export const load = {
     return book;
   },
   /** With the first lock that the space has or hears of. */
-  spaceLocks: kept(() => import('../space/web/space-locks.ts')),
+  spaceLocks: kept(() => import('../space/web/space-access.ts')),
   /** On a device that reads. */
-  unsharedWords: () => import('./runtime/unshared-words.ts'),
+  unsharedWords: () => import('./runtime/unshared-text.ts'),
   /** With the first link that has to go through the server. */
   relay: () => import('./runtime/relay.ts'),
   /** What is shown where no document is. */
-  places: () => import('./workspace/places.ts'),
+  places: () => import('./shell/empty-screens.ts'),
   /** Why no server takes a socket: for a guest who reaches none. */
   serverChecks: () => import('./network/server-checks.ts'),
   templates: () => import('./documents/templates.ts'),

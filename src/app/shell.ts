@@ -7,14 +7,14 @@ import '../ui/tokens.css';
 import '../ui/theme.ts';
 import { html, render } from 'lit';
 import { load } from './chunks.ts';
-import type { Failure } from './status/failure-words.ts';
+import type { Failure } from './status/failure-strings.ts';
 import type { SpaceSession } from './session/space-session.ts';
 import './status/ws-failed.ts';
-import './workspace/ws-space.ts';
-import './workspace/ws-update.ts';
-import { frameWords } from './session/frame-words.ts';
+import './shell/ws-space.ts';
+import './shell/ws-update.ts';
+import { frameWords } from './session/frame-strings.ts';
 
-export * from './status/failure-words.ts';
+export * from './status/failure-strings.ts';
 
 export interface ShowSpaceOptions {
   /** The space was opened by an invitation, and may have nothing in it yet. */

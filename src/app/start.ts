@@ -11,7 +11,7 @@ import { chunkStuckEvent } from '../ui/import-chunk.ts';
 import { openSpace, reopen } from './runtime/open-space.ts';
 import * as shell from './shell.ts';
 import { showAtField, watchLengthLimits } from '../ui/length-limit.ts';
-import { tooLongWords } from '../ui/length-words.ts';
+import { tooLongWords } from '../ui/length-strings.ts';
 import { errorMessage } from '../base/errors.ts';
 
 /** Whether a route leads to a place in the space that this tab has open. */

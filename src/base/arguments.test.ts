@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { foundingLog, put } from '../consensus/index.ts';
 import { HybridLogicalClock } from '../crdt/index.ts';
-import { PhiAccrual, toHex } from '../gossip/index.ts';
+import { PhiAccrual, toHex } from '../toolkit/gossip/index.ts';
 import { TestNetwork } from '../space/testing.ts';
 
 test('the entry points name an argument of the wrong type', async () => {

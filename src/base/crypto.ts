@@ -5,9 +5,9 @@
  */
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { concatBytes, utf8 } from '../base/bytes.ts';
-import { Writer } from '../base/codec.ts';
-import type { Crypto } from '../base/ports.ts';
+import { concatBytes, utf8 } from './bytes.ts';
+import { Writer } from './codec.ts';
+import type { Crypto } from './ports.ts';
 
 /** Making a hasher costs as much as hashing a keystroke's batch, so one is reset and used again. */
 const [blank, hasher] = [sha256.create(), sha256.create()];

@@ -77,14 +77,14 @@ export function catalogueIdOf(crypto: Crypto, spaceId: SpaceId): DocumentId {
   return hashedId(crypto, 'peerloom/catalogue', [fromHex(spaceId)]) as DocumentId;
 }
 
-/** The document into which the group's decisions are copied (src/replica/group/decision-record.ts). */
+/** The document into which the group's decisions are copied (src/replica/raft-group/decision-record.ts). */
 export function decisionRecordIdOf(crypto: Crypto, spaceId: SpaceId): DocumentId {
   return hashedId(crypto, 'peerloom/decision-record', [fromHex(spaceId)]) as DocumentId;
 }
 
 /**
  * An entry of the catalogue that only versions without locks list: it tells their tabs to reload
- * (src/space/locks/older-tabs.ts).
+ * (src/space/access/older-tabs.ts).
  */
 export const lockNote = '10c'.padEnd(32, '0') as DocumentId;
 /** The same, for versions that know locks but no admins. */

@@ -1,7 +1,7 @@
 /**
  * What a device keeps of a space's locks, beside the secret from before the first one. It is plain
  * JSON with bytes in base64url, so a profile, its copy in local storage and a data folder all keep
- * it as it is. src/sync/locks/keyring.ts reads and changes it.
+ * it as it is. src/sync/access/keyring.ts reads and changes it.
  */
 import type { BatchId } from './ids.ts';
 

@@ -1,7 +1,7 @@
 import { hkdfSync } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from './crypto.ts';
 import { concatBytes, fromHex, toBase64Url, toHex } from './bytes.ts';
 import { deviceIdOf, firstPageIdOf, replicaIdOf } from './ids.ts';
 import {

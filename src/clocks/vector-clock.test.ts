@@ -4,7 +4,7 @@ import { fromHex, toHex } from '../base/bytes.ts';
 import { decode, Writer } from '../base/codec.ts';
 import type { ReplicaId } from '../base/ids.ts';
 import { clockEntriesMax, counterMax } from '../base/limits.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { countAhead, covers, mergeInto, readClock, writeClock, type VectorClock } from './vector-clock.ts';
 import { stateHash } from './state-hash.ts';
 

@@ -1,12 +1,25 @@
 /** A guest's browser, without a screen or a timer: it reads the view, and keeps its people's answers in the inbox. */
 import { equalBytes, fromHex, toHex } from '../base/bytes.ts';
 import { noReply, type SheetReply } from '../base/sheet-reply.ts';
-import type { MailboxFailure } from '../mailbox/ports.ts';
-import { isSameName, parseAnswer, requestKeyOf, type GuestAnswer, type GuestRequest } from './answer.ts';
+import type { MailboxFailure } from '../services/mailbox/ports.ts';
+import {
+  isSameName,
+  parseAnswer,
+  requestKeyOf,
+  type GuestAnswer,
+  type GuestRequest,
+} from '../services/guest-links/answer.ts';
 import { decodeDraft, draftKeyOf, encodeDraft, type Draft } from './draft.ts';
 import { recount, undecidedFor } from './forecast.ts';
-import { encodeFragment, inboxTokenOf, keyBytes, viewTokenOf, type LinkKeys, type Tools } from './keys.ts';
-import { fetchParts, HostFailure, idOf, signPut, store, type Host } from './parts.ts';
+import {
+  encodeFragment,
+  inboxTokenOf,
+  keyBytes,
+  viewTokenOf,
+  type LinkKeys,
+  type Tools,
+} from '../services/guest-links/keys.ts';
+import { fetchParts, HostFailure, idOf, signPut, store, type Host } from '../services/guest-links/parts.ts';
 import {
   answersKeyOf,
   GuestPerson,
@@ -15,17 +28,30 @@ import {
   type GuestStorage,
   type ShownRequest,
 } from './person.ts';
-import { repliesFor } from './question-replies.ts';
-import { RequestQueue } from './queue.ts';
-import { fitsInbox, openAnswer, sealAnswer, sealingSecretOf } from './sealed-answer.ts';
-import { isClosed, labelIn, marksOf, openView, receiptKeyOf, type SheetContent, type View } from './view.ts';
+import { repliesFor } from '../services/guest-links/question-replies.ts';
+import { RequestQueue } from '../services/guest-links/queue.ts';
+import {
+  fitsInbox,
+  openAnswer,
+  sealAnswer,
+  sealingSecretOf,
+} from '../services/guest-links/encrypted-answer.ts';
+import {
+  isClosed,
+  labelIn,
+  marksOf,
+  openView,
+  receiptKeyOf,
+  type SheetContent,
+  type View,
+} from '../services/guest-links/view.ts';
 
 export interface GuestPorts extends Tools {
   readonly host: Host;
   readonly storage: GuestStorage;
   /** This browser's clock. Without it, only a member's clock says which bookings are over (GUEST17). */
   readonly wallMs?: () => number;
-  /** Notifies a member whose tabs are closed (src/push). */
+  /** Notifies a member whose tabs are closed (src/services/push). */
   readonly ring?: (bell: string) => unknown;
 }
 

@@ -1,7 +1,7 @@
 /** A poll's unsent ticks, as a guest's browser stores them. */
 import { toHex } from '../base/bytes.ts';
-import type { GuestAnswer } from './answer.ts';
-import type { LinkKeys } from './keys.ts';
+import type { GuestAnswer } from '../services/guest-links/answer.ts';
+import type { LinkKeys } from '../services/guest-links/keys.ts';
 
 export interface Draft {
   readonly name?: string;

@@ -1,8 +1,8 @@
 /** What a guest can tell about a request while nobody decides (GUEST18). It never says "Confirmed". */
-import { nodeHashOf, requestKeyOf } from './answer.ts';
+import { nodeHashOf, requestKeyOf } from '../services/guest-links/answer.ts';
 import { isOnWaitingList, type GuestPerson, type ShownRequest } from './person.ts';
-import type { QueueEntry } from './queue.ts';
-import { membersReceiptKey, receiptKeyOf, type View } from './view.ts';
+import type { QueueEntry } from '../services/guest-links/queue.ts';
+import { membersReceiptKey, receiptKeyOf, type View } from '../services/guest-links/view.ts';
 
 export type Forecast = 'first' | 'contested';
 

@@ -1,23 +1,23 @@
 /** Guest links on whole runtimes in virtual time. The stand-in cipher hides nothing; formats.test.ts has the real one. */
 import { expect, test, vi } from 'vitest';
 import { firstPageIdOf, type DocumentId } from '../base/ids.ts';
-import { addBookable, addWish, readBookings, sheetTree } from '../bookings/booking-sheet.ts';
+import { addBookable, addWish, readBookings, sheetTree } from '../services/bookings/booking-sheet.ts';
 import { diskOf, mailboxesOf } from '../sim/year/erasures.ts';
 import { itemsOf, openAsGuest } from '../sim/year/guest.ts';
 import { addGuestDocuments, pollId, shiftsId } from '../sim/year/guests.ts';
 import { Member } from '../sim/year/member.ts';
 import type { VirtualWorld } from '../sim/year/world.ts';
 import { dayMs, inClub, keepOnly, visit } from '../space/services/club.testing.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { datedTitle, encodeSpan } from '../base/time-span.ts';
 import { removeDocument } from '../workspace/model/catalogue.ts';
 import { addAnswer, pollTree, readPoll } from '../workspace/model/poll.ts';
 import type { GuestClient } from './client.ts';
 import { forecastOf } from './forecast.ts';
-import { guestLimits } from './limits.ts';
+import { guestLimits } from '../services/guest-links/limits.ts';
 import { replyOf } from './members/guest-requests.ts';
-import { entryOf, invitationOf } from './members/links.ts';
-import { readGuests, sharedNames } from './members/records.ts';
+import { entryOf, invitationOf } from '../services/guest-links/links.ts';
+import { readGuests, sharedNames } from '../services/guest-links/records.ts';
 import { claim, linkBy } from '../sim/year/newcomers.ts';
 import { Rights } from '../sim/year/rights.ts';
 import { readClosing, readRespondents, setClosed } from '../workspace/model/date-poll.ts';

@@ -7,12 +7,12 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { firstPageIdOf, type DocumentId } from '../base/ids.ts';
 import { mailboxPartsMax, resourcesMax, wishesMax } from '../base/limits.ts';
-import { fileBytesMax } from '../blobs/layout.ts';
-import { addBookable, placesMax, readBookings } from '../bookings/booking-sheet.ts';
-import { slotEdits } from '../bookings/dated-slots.ts';
+import { fileBytesMax } from '../services/files/layout.ts';
+import { addBookable, placesMax, readBookings } from '../services/bookings/booking-sheet.ts';
+import { slotEdits } from '../services/bookings/dated-slots.ts';
 import { Bookings } from '../consensus/machine/bookings.ts';
-import { admit } from '../mailbox/admission.ts';
-import type { Put } from '../mailbox/messages.ts';
+import { admit } from '../services/mailbox/admission.ts';
+import type { Put } from '../services/mailbox/messages.ts';
 import { MemoryBlob } from '../sim/year/file-store.ts';
 import { itemsOf, openAsGuest } from '../sim/year/guest.ts';
 import { addGuestDocuments, pollId, shiftsId } from '../sim/year/guests.ts';
@@ -21,14 +21,14 @@ import { withPrograms } from '../sim/year/programs.ts';
 import { boatTimes, sheetIn } from '../sim/year/season.ts';
 import type { VirtualWorld } from '../sim/year/world.ts';
 import { inClub } from '../space/services/club.testing.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { addAnswer, pollTree, readPoll } from '../workspace/model/poll.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { GuestClient } from './client.ts';
 import { noReply } from '../base/sheet-reply.ts';
-import { sharedQuestionKey } from '../bookings/sign-up.ts';
-import { guestLimits } from './limits.ts';
-import { readGuests } from './members/records.ts';
+import { sharedQuestionKey } from '../services/bookings/sign-up.ts';
+import { guestLimits } from '../services/guest-links/limits.ts';
+import { readGuests } from '../services/guest-links/records.ts';
 
 type Lowered = Partial<Record<keyof typeof guestLimits, number>>;
 

@@ -9,11 +9,11 @@ import {
   type GuestAnswer,
   type GuestReply,
   type GuestRequest,
-} from './answer.ts';
-import { derive, type LinkKeys, type Tools } from './keys.ts';
-import { guestLimits } from './limits.ts';
-import { decodeReplies, repliesFor } from './question-replies.ts';
-import { guestIdOf } from './sealed-answer.ts';
+} from '../services/guest-links/answer.ts';
+import { derive, type LinkKeys, type Tools } from '../services/guest-links/keys.ts';
+import { guestLimits } from '../services/guest-links/limits.ts';
+import { decodeReplies, repliesFor } from '../services/guest-links/question-replies.ts';
+import { guestIdOf } from '../services/guest-links/encrypted-answer.ts';
 import {
   labelIn,
   receiptKeyOf,
@@ -21,7 +21,7 @@ import {
   type ReceivedRequest,
   type RequestState,
   type View,
-} from './view.ts';
+} from '../services/guest-links/view.ts';
 
 /** Shared by the tabs of a browser. */
 export interface GuestStorage {

@@ -1,7 +1,7 @@
 /** A sheet with a guest link over years, and at its real size. */
 import { expect, test } from 'vitest';
-import { readBookings, sheetTree } from '../bookings/booking-sheet.ts';
-import { slotEdits } from '../bookings/dated-slots.ts';
+import { readBookings, sheetTree } from '../services/bookings/booking-sheet.ts';
+import { slotEdits } from '../services/bookings/dated-slots.ts';
 import { openAsGuest } from '../sim/year/guest.ts';
 import type { Member } from '../sim/year/member.ts';
 import { boatId, boatTimes, sheetIn } from '../sim/year/season.ts';

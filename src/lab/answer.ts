@@ -1,7 +1,7 @@
 /** A Worker of the Lab: plays what the page asks for, so that the page goes on drawing meanwhile. */
-import type { Experiment } from '../experiment/experiment.ts';
-import { readExperiment } from '../experiment/read-experiment.ts';
-import type { PlayAnswer, PlayRequest, Recording, StandRequest } from '../experiment/recording.ts';
+import type { Experiment } from '../recording/experiment.ts';
+import { readExperiment } from '../recording/read-experiment.ts';
+import type { PlayAnswer, PlayRequest, Recording, StandRequest } from '../recording/recording.ts';
 import { errorMessage } from '../base/errors.ts';
 
 interface Player {

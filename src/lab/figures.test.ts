@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { figuresOf } from './figures.ts';
-import type { Recording } from '../experiment/recording.ts';
+import type { Recording } from '../recording/recording.ts';
 import { playStory } from './experiments/stories.testing.ts';
 
 const asked = { words: 'takes the boat', isInDoubt: false };

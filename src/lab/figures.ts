@@ -2,8 +2,8 @@
  * What a group did for what it was asked, in numbers that can be compared: each with the moment
  * that it comes from. Everything is counted from the first step on.
  */
-import type { DeviceIndex } from '../experiment/experiment.ts';
-import type { Recording, Request } from '../experiment/recording.ts';
+import type { DeviceIndex } from '../recording/experiment.ts';
+import type { Recording, Request } from '../recording/recording.ts';
 
 export const figureNames = [
   'answered',

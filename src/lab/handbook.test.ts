@@ -19,7 +19,10 @@ test.each(rows)(
     expect(exported === undefined).toBe(concepts.includes(term!));
     if (exported === undefined) return;
     const [entry, name] = exported.replace('peerloom/', '').split(' ');
-    const indexes = [`src/${entry}/index.ts`, ...(entry === 'space' ? ['src/space/store/exports.ts'] : [])];
+    const indexes = [
+      `src/${existsSync(`src/${entry}`) ? '' : 'toolkit/'}${entry}/index.ts`,
+      ...(entry === 'space' ? ['src/space/store/exports.ts'] : []),
+    ];
     expect(indexes.map(path => readFileSync(path, 'utf8')).join('')).toMatch(
       new RegExp(`export [^;(]*\\b${name}\\b`),
     );

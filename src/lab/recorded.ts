@@ -1,5 +1,5 @@
 /** Runs every story once. The build lists them, and keeps each recording for the first picture (lab.config.ts). */
-import type { Recording } from '../experiment/recording.ts';
+import type { Recording } from '../recording/recording.ts';
 import { stories } from './experiments/stories.ts';
 import type { Listing } from './story.ts';
 import { playAny } from './world/play-any.ts';

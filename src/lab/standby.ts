@@ -3,8 +3,8 @@
  * from the beginning. It gets there in small pieces, between which the Worker hears what it is
  * asked.
  */
-import type { Experiment } from '../experiment/experiment.ts';
-import type { Recording } from '../experiment/recording.ts';
+import type { Experiment } from '../recording/experiment.ts';
+import type { Recording } from '../recording/recording.ts';
 import { Playing } from './world/play.ts';
 
 /** Real time that a piece takes. */

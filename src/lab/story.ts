@@ -2,10 +2,10 @@
  * A story is the guided page of an experiment: short scenes, a question, what to draw, and what else
  * to try. Everything that it claims is an `Expectation`, which a test checks against the run.
  */
-import type { DeviceIndex, Experiment, Prose, Rules, Settings, Step } from '../experiment/experiment.ts';
-import type { Badge, Block, Cell } from '../experiment/picture.ts';
-import type { MessageKind, Recording } from '../experiment/recording.ts';
-import type { Timeline } from '../loom/timeline.ts';
+import type { DeviceIndex, Experiment, Prose, Rules, Settings, Step } from '../recording/experiment.ts';
+import type { Badge, Block, Cell } from '../recording/picture.ts';
+import type { MessageKind, Recording } from '../recording/recording.ts';
+import type { Timeline } from '../recording/diagram/timeline.ts';
 import type { ModuleId } from './handbook.ts';
 
 export interface Expectation {

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { concatBytes, fromHex, toHex } from '../base/bytes.ts';
 import { SeededRandom } from '../base/random.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { decodeGossip, encodeGossip, isGossip } from './codec.ts';
 import { decodeRecord, encodeRecord, signedPart } from './record.ts';
 import { record, samples, signedRecord, spaceId } from './samples.testing.ts';

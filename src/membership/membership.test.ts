@@ -8,7 +8,7 @@ import { SeededRandom } from '../base/random.ts';
 import { Crowd, throttledTickMs, type CrowdNode, type CrowdOptions } from '../sim/crowd/crowd.ts';
 import { CrowdLedger } from '../sim/crowd/ledger.ts';
 import { sharedHashing } from '../sim/shared-hashing.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { decodeGossip, encodeGossip } from './codec.ts';
 import { phiSuspect, reapAfterMs, tombstoneMs } from './config.ts';
 import type { MembershipEffect } from './effects.ts';

@@ -1,7 +1,7 @@
 /** One message of each kind, as tests of the bytes need them. */
 import { concatBytes } from '../base/bytes.ts';
 import { replicaIdOf, type ReplicaId, type SpaceId } from '../base/ids.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { recordRumour, type Gossip } from './messages.ts';
 import { encodeRecord, signatureBytes, type MemberRecord } from './record.ts';
 

@@ -1,6 +1,6 @@
 /**
  * A hundred thousand changed frames and as many changed handshakes: nothing throws, and what is
- * held stays within its bound. signals.test.ts and webrtc/sealed-signals.test.ts do the same for
+ * held stays within its bound. signals.test.ts and webrtc/encrypted-signals.test.ts do the same for
  * signals.
  */
 import { expect, test } from 'vitest';
@@ -9,7 +9,7 @@ import { frameBytesMax, handshakeBytesMax, messageBytesMax, openReassembliesMax 
 import type { Crypto } from '../base/ports.ts';
 import { SeededRandom } from '../base/random.ts';
 import { spaceKeysOf } from '../base/space-keys.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { encodeFrames } from './frames.ts';
 import { Reassembler } from './reassembler.ts';
 import { Handshake, type HandshakeEffect, type SpaceIdentity } from './handshake/handshake.ts';

@@ -13,7 +13,7 @@ import {
   encodeIntroductionWord,
   isIntroductionWord,
   type IntroductionWord,
-} from './introduction-words.ts';
+} from './introduction-messages.ts';
 import { Introductions, listEveryMs, needlessListEveryMs, type IntroductionEffect } from './introductions.ts';
 import type { LinkId } from './transport.ts';
 

@@ -12,7 +12,7 @@
  */
 import { introductionBytesMax, introductionBytesPerSecond, knownPeersMax, linksMax } from '../base/limits.ts';
 import type { Random } from '../base/ports.ts';
-import { decodeIntroductionWord, encodeIntroductionWord } from './introduction-words.ts';
+import { decodeIntroductionWord, encodeIntroductionWord } from './introduction-messages.ts';
 import type { LinkId } from './transport.ts';
 
 export const listEveryMs = 10_000;

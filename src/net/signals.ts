@@ -1,6 +1,6 @@
 /**
  * What peers say to each other to make a link, before they have one: descriptions, candidates, the
- * wish to be dialled, and the keys of a relayed link. It is sealed (webrtc/sealed-signals.ts),
+ * wish to be dialled, and the keys of a relayed link. It is sealed (webrtc/encrypted-signals.ts),
  * since a server or another peer carries it. This file has the forms inside and outside the seal,
  * and what of them reaches a connection. Bytes: docs/protocols/link.md.
  *
@@ -32,7 +32,7 @@ export interface KeyShare {
   readonly key: string;
 }
 
-/** Tells of locks, where no link may be made (src/sync/locks/notes.ts). `text`: base64url. */
+/** Tells of locks, where no link may be made (src/sync/access/notes.ts). `text`: base64url. */
 export interface NoteSignal {
   readonly type: 'note';
   readonly text: string;

@@ -1,12 +1,12 @@
 /** What a message is about, and what it says, in the words of its protocol. */
 import { decodeMessage } from '../consensus/raft/codec.ts';
 import { decodeGossip, isGossip } from '../membership/codec.ts';
-import { decodeGroupMessage, type GroupMessage } from '../replica/group/messages.ts';
-import { isOfGroup } from '../replica/joined-group.ts';
+import { decodeGroupMessage, type GroupMessage } from '../replica/raft-group/messages.ts';
+import { isOfGroup } from '../replica/joined-raft-group.ts';
 import { unbundled } from '../sync/bundle.ts';
 import type { MerkleItem } from '../sync/merkle-messages.ts';
 import { decodeSyncMessage, type SyncMessage } from '../sync/messages.ts';
-import { raftWords, type Said } from './raft-words.ts';
+import { raftWords, type Said } from './raft-strings.ts';
 
 const unread: Said = { kind: 'members', words: 'unknown' };
 

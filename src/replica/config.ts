@@ -5,7 +5,7 @@ import type { SpaceKeys } from '../base/space-keys.ts';
 import type { MembershipConfig } from '../membership/effects.ts';
 import type { Role } from '../membership/record.ts';
 import type { DocumentEngine } from './documents/document-engine.ts';
-import type { Gate } from './locks/gate.ts';
+import type { Gate } from './access/gate.ts';
 
 export interface ReplicaConfig {
   readonly keys: SpaceKeys;

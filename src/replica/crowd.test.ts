@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { SeededRandom } from '../base/random.ts';
 import { activeMax } from '../membership/config.ts';
 import { decodeSyncMessage } from '../sync/messages.ts';
-import { groupTuningDefault } from './group/config.ts';
-import { Group } from './group/group.ts';
+import { groupTuningDefault } from './raft-group/config.ts';
+import { Group } from './raft-group/raft-group.ts';
 import { Scene } from '../sim/sync/scene.testing.ts';
 
 function gathered(replicas: number): Scene {

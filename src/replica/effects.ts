@@ -5,7 +5,7 @@ import type { DocumentChange } from '../crdt/document/messages.ts';
 import type { TextChange } from '../crdt/text/messages.ts';
 import type { Lane, LinkId, SignalingState } from '../net/transport.ts';
 import type { BatchKey, CommitResult, ScrubStep, StoreTransaction } from '../storage/store.ts';
-import type { GroupTold } from './group/config.ts';
+import type { GroupTold } from './raft-group/config.ts';
 
 /** Names one question to the outside; its answer carries the same token. */
 export type Token = number;
@@ -150,7 +150,7 @@ export type Effect =
     }
   /**
    * A batch that claims to be a lock has come, was written here or was found on the disk. Whether the
-   * device follows it is not the replica's to decide (`sync/locks/succession.ts`).
+   * device follows it is not the replica's to decide (`sync/access/succession.ts`).
    */
   | { readonly type: 'lock-came'; readonly bytes: Uint8Array }
   /** The gate has another record. */

@@ -1,9 +1,9 @@
 /** All that erasing history (src/space/erasure) needs of a replica beyond its ordinary commands. */
 import type { BatchId } from '../base/ids.ts';
 import type { Documents } from './documents/documents.ts';
-import type { Parts } from './parts.ts';
+import type { Parts } from './wiring.ts';
 import type { Section } from '../sync/batch.ts';
-import type { Carried } from '../sync/locks/carried.ts';
+import type { Carried } from '../sync/access/carried.ts';
 
 export interface ErasurePort {
   /** For reading. Edits go through the replica's commands. */

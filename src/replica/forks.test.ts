@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { toHex } from '../base/bytes.ts';
 import { decodeBatch, type Batch } from '../sync/batch.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { Author, Lone, page, talk } from './lone.testing.ts';
 import { TextTimeline } from './documents/text-timeline.ts';
 

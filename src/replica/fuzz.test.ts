@@ -3,7 +3,7 @@ import { concatBytes } from '../base/bytes.ts';
 import type { BatchId, ReplicaId } from '../base/ids.ts';
 import { SeededRandom } from '../base/random.ts';
 import { decodeBatch } from '../sync/batch.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { decodeSyncMessage, encodeSyncMessage } from '../sync/messages.ts';
 import { Scene } from '../sim/sync/scene.testing.ts';
 import { gatherMs } from './disk/write-queue.ts';

@@ -5,7 +5,7 @@ import { clockDriftMaxMs } from '../base/limits.ts';
 import { epochMs } from '../sim/device-clock.ts';
 import { decodeBatch, type Batch, type Section } from '../sync/batch.ts';
 import { certificateFor } from '../sync/certificate.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { graceMs } from './peers/requests.ts';
 import { Author, keys, Lone, page, sign, signUnknown } from './lone.testing.ts';
 

@@ -1,7 +1,7 @@
 /** Routes each input of a replica to the part that handles it. */
 import { assertNever } from '../base/assert.ts';
 import type { Input } from './effects.ts';
-import type { Parts } from './parts.ts';
+import type { Parts } from './wiring.ts';
 import type { ReplicaView } from './replica-view.ts';
 
 export function handleInput(parts: Parts, view: ReplicaView, input: Input): void {

@@ -4,12 +4,12 @@
  * senders say them again. A reader's replica has no member.
  */
 import type { ReplicaId } from '../base/ids.ts';
-import type { GroupHost } from './group/config.ts';
-import type { Group } from './group/group.ts';
-import type { Parts } from './parts.ts';
+import type { GroupHost } from './raft-group/config.ts';
+import type { Group } from './raft-group/raft-group.ts';
+import type { Parts } from './wiring.ts';
 
 /**
- * First bytes of the group's messages. `group/messages.ts` defines them, but is loaded only with
+ * First bytes of the group's messages. `raft-group/messages.ts` defines them, but is loaded only with
  * the group.
  */
 const codes = { first: 0xd1, last: 0xd4 };

@@ -28,7 +28,7 @@ import {
   type Operations,
 } from '../sync/batch.ts';
 import { certificateFor } from '../sync/certificate.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import {
   decodeSyncMessage,
   encodeSyncMessage,

@@ -9,7 +9,7 @@ import { batchDependenciesMax, clockToldMax, messageBytesMax } from '../base/lim
 import { Scene } from '../sim/sync/scene.testing.ts';
 import { decodeBatch, type Batch } from '../sync/batch.ts';
 import { decodeSyncMessage } from '../sync/messages.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { isGossip } from '../membership/codec.ts';
 import { Author } from './lone.testing.ts';
 

@@ -7,7 +7,7 @@ import type { StoredSpace } from '../storage/store.ts';
 import type { ReplicaConfig } from './config.ts';
 import type { HistoryPort } from './history/history-port.ts';
 import { Replica } from './replica.ts';
-import type { Restore } from './parts.ts';
+import type { Restore } from './wiring.ts';
 
 /**
  * Some logs are never continued: those whose end cannot be read back, those of which others knew

@@ -23,8 +23,8 @@ import type { BatchKey, CommitResult, ScrubStep, StoreTransaction } from '../sto
 import { fillSignature, type RecordBody } from '../sync/batch.ts';
 import type { Seam } from './documents/seams.ts';
 import type { Effect, Input, Signing } from './effects.ts';
-import type { GroupHost } from './group/config.ts';
-import type { Group } from './group/group.ts';
+import type { GroupHost } from './raft-group/config.ts';
+import type { Group } from './raft-group/raft-group.ts';
 import type { PeerNetwork } from './peers/peer-network.ts';
 import type { Profile } from './peers/profile.ts';
 import type { Replica } from './replica.ts';

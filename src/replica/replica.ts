@@ -16,13 +16,13 @@ import type { TextTransaction } from '../crdt/undo/text-transaction.ts';
 import type { TextEdit } from '../crdt/undo/text-edit.ts';
 import type { StoredSpace } from '../storage/store.ts';
 import type { RecordBody } from '../sync/batch.ts';
-import type { GroupHost } from './group/config.ts';
-import type { Group } from './group/group.ts';
+import type { GroupHost } from './raft-group/config.ts';
+import type { Group } from './raft-group/raft-group.ts';
 import type { PeerNetwork } from './peers/peer-network.ts';
 import type { ReplicaConfig } from './config.ts';
 import type { Effect, Input } from './effects.ts';
 import type { Profile } from './peers/profile.ts';
-import { Parts, type Restore } from './parts.ts';
+import { Parts, type Restore } from './wiring.ts';
 import type { Seam } from './documents/seams.ts';
 import { erasurePortOf, type ErasurePort } from './erasure-port.ts';
 import type { HistoryPort } from './history/history-port.ts';
@@ -161,7 +161,7 @@ export class Replica extends ReplicaView {
     return this.#parts.delivery.documents.automatically(edits);
   }
 
-  /** Writes a lock or a link into our log (`sync/locks/records.ts`). */
+  /** Writes a lock or a link into our log (`sync/access/records.ts`). */
   record(body: RecordBody): readonly Effect[] {
     if (this.isReader) return [];
     this.#parts.own.records.push(body);

@@ -7,7 +7,7 @@ import { ResumedLog } from './disk/resumed-log.ts';
 import { SnapshotProof } from './disk/snapshot-proof.ts';
 import type { SpaceState } from './disk/snapshot.ts';
 import { decodeStored } from './disk/stored-batches.ts';
-import type { Parts } from './parts.ts';
+import type { Parts } from './wiring.ts';
 import { Replica } from './replica.ts';
 
 /** Records in one read: about five milliseconds to read and hash. */

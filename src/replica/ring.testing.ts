@@ -4,7 +4,7 @@
  */
 import type { BatchId, ReplicaId } from '../base/ids.ts';
 import { SeededRandom } from '../base/random.ts';
-import { EventHeap } from '../sim/event-heap.ts';
+import { EventHeap } from '../base/event-heap.ts';
 import type { Batch } from '../sync/batch.ts';
 import type { SyncMessage } from '../sync/messages.ts';
 import { graftAfterMs, nameAfterMs, Broadcast } from './peers/broadcast.ts';

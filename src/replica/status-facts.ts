@@ -1,5 +1,5 @@
 /** Collects the facts from which a replica's status is derived. */
-import type { Parts } from './parts.ts';
+import type { Parts } from './wiring.ts';
 import type { StatusFacts } from './status.ts';
 
 export function statusFactsOf(

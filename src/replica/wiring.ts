@@ -17,14 +17,14 @@ import { Delivery } from './log/delivery.ts';
 import { Devices } from './peers/devices.ts';
 import type { Input, Token } from './effects.ts';
 import { FreshBatches } from './full-copies.ts';
-import { JoinedGroup } from './joined-group.ts';
+import { JoinedGroup } from './joined-raft-group.ts';
 import { WriteQueue } from './disk/write-queue.ts';
 import { Loader } from './disk/loader.ts';
 import { outputOf, type Output } from './output.ts';
 import { OwnLog } from './log/own-log.ts';
 import type { Profile } from './peers/profile.ts';
 import { Inbox } from './log/inbox.ts';
-import { Admission } from './locks/admission.ts';
+import { Admission } from './access/admission.ts';
 import { HistoryPort } from './history/history-port.ts';
 import type { History } from './history/history.ts';
 

@@ -8,7 +8,7 @@ import type { DocumentId, ReplicaId } from '../base/ids.ts';
 import type { TraceEvent } from '../base/trace.ts';
 import type { TextChange } from '../crdt/text/messages.ts';
 import type { LinkId, TransportEvent } from '../net/transport.ts';
-import type { GroupTold } from '../replica/group/config.ts';
+import type { GroupTold } from '../replica/raft-group/config.ts';
 import type { CommitResult, StoreTransaction } from '../storage/store.ts';
 import type { ReplicaProcess } from './sync/replica-process.ts';
 

@@ -8,7 +8,7 @@ import type { Clock } from '../base/ports.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { DocumentChange } from '../crdt/document/messages.ts';
 import type { IdRange, RelativePosition, TextChange } from '../crdt/text/messages.ts';
-import { shownPlaces } from '../crdt/text/shown-places.ts';
+import { shownPlaces } from '../crdt/text/shown-positions.ts';
 import type { TextTransaction } from '../crdt/undo/text-transaction.ts';
 import type { TextEdit } from '../crdt/undo/text-edit.ts';
 import { changesBetween } from '../replica/documents/changes-between.ts';

@@ -14,7 +14,7 @@ export type {
   // Earlier names, kept for compatibility.
   EditingLink as GoodLink,
   LockSigner as Signed,
-} from './locks/locks.ts';
+} from './access/api.ts';
 export type { Mailbox, MailboxFailure, MailboxStatus } from './mailbox/mailbox.ts';
 export type { SpaceOptions } from './options.ts';
 export { ReadOnly } from './read-only.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { encodeLinkFragment } from '../base/space-keys.ts';
-import { encodeKeepFragment } from '../vault/link.ts';
+import { encodeKeepFragment } from '../services/vault/link.ts';
 import { invitationOf, linkOf, serversOf } from './link.ts';
 
 const secret = new Uint8Array(32).fill(7);

@@ -4,7 +4,7 @@
  */
 import { decodeLinkFragment, type SpaceLink } from '../base/space-keys.ts';
 import { queryOf, serverBeside, serversOfLink } from '../net/webrtc/server-addresses.ts';
-import { decodeKeepFragment } from '../vault/link.ts';
+import { decodeKeepFragment } from '../services/vault/link.ts';
 import { OpenFailure } from './open-failure.ts';
 
 /** Reads a whole link, or what follows its `#`, with or without the `#`. */

@@ -4,12 +4,12 @@
  */
 import { firstPageIdOf, catalogueIdOf, type DocumentId } from '../base/ids.ts';
 import { documentEngine } from '../replica/documents/document-engine.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { afterRead, missingFrom, newSession } from '../sync/session-token.ts';
 import { Edits, isolated, SpaceClosed } from './edits.ts';
 import type { Files } from './files/files.ts';
 import { linkAt } from './link.ts';
-import type { Locks } from './locks/locks.ts';
+import type { Locks } from './access/api.ts';
 import type { Mailbox } from './mailbox/mailbox.ts';
 import { namedDocumentIdOf, namedTextIdOf } from './names.ts';
 import { membersOf, Network, type SpaceMember } from './network.ts';

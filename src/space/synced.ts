@@ -5,7 +5,7 @@
 import type { Link } from '../replica/peers/peers.ts';
 import type { ReplicaDriver } from '../replica/replica-driver.ts';
 import type { SyncStatus } from '../replica/status.ts';
-import type { Locks } from './locks/locks.ts';
+import type { Locks } from './access/api.ts';
 
 /** @internal */
 export class Synced {

@@ -52,7 +52,7 @@ export interface Snapshot {
 }
 
 /**
- * What a member of the space's group has written (src/replica/group/rows.ts). To a store, keys and
+ * What a member of the space's group has written (src/replica/raft-group/rows.ts). To a store, keys and
  * values are just bytes.
  */
 export interface AgreementRow {

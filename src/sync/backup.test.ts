@@ -13,7 +13,7 @@ import {
   headerBytes,
   type Backup,
 } from './backup.ts';
-import { nobleCrypto } from './crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 
 const storageKey = Uint8Array.from({ length: 32 }, (_, n) => n);
 const salt = new Uint8Array(32).fill(5);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { BatchId, ReplicaId, SpaceId } from '../base/ids.ts';
 import { waitingBatchesMax, waitingBytesMax } from '../base/limits.ts';
 import { BatchLog, type Admission } from './batch-log.ts';
-import { nobleCrypto } from './crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import type { Batch, Body } from './batch.ts';
 
 const space = '0'.repeat(32) as SpaceId;

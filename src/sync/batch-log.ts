@@ -20,7 +20,7 @@ import { Branches, countOf, endOf, type Branch, type LogTail, type Numbered } fr
 import { DeliveryOrder, type Delivered, type Known } from './delivery-order.ts';
 import { HeldClock } from './held-clock.ts';
 import { Pasts, type Reading } from './pasts.ts';
-import { Seals } from './seals.ts';
+import { Seals } from './closed-logs.ts';
 import { counterAfter, countersOf, spotOf, type Spot } from './spot.ts';
 import { Waiting } from './waiting.ts';
 

@@ -19,7 +19,7 @@ import {
   type Operations,
 } from './batch.ts';
 import { certificateFor } from './certificate.ts';
-import { nobleCrypto } from './crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 
 const keys = spaceKeysOf(
   nobleCrypto,

@@ -71,7 +71,7 @@ export interface Certificate {
   /** HMAC under the space's membership key: the writer knew the secret. */
   readonly proof: Uint8Array;
   /**
-   * The last batch of the slot's previous log, which is over, if there was one (`seals.ts`). It is
+   * The last batch of the slot's previous log, which is over, if there was one (`closed-logs.ts`). It is
    * one of the dependencies.
    */
   readonly seals?: BatchId;
@@ -109,7 +109,7 @@ export interface UnknownBody {
   readonly kind: number;
 }
 
-/** Says who may write (`locks/records.ts`) or what a device is called, and uses no counters. */
+/** Says who may write (`access/records.ts`) or what a device is called, and uses no counters. */
 export interface RecordBody {
   readonly type: 'record';
   readonly kind: number;

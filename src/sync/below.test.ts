@@ -5,7 +5,7 @@ import type { BatchId } from '../base/ids.ts';
 import { BatchLog } from './batch-log.ts';
 import type { Batch } from './batch.ts';
 import { mergeAllBut, missingBelow } from './below.ts';
-import { nobleCrypto } from './crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { HeldClock } from './held-clock.ts';
 
 /** A log of several authors. Each builds on those ends of the others that `seen` lets it see. */

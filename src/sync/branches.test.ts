@@ -5,7 +5,7 @@ import { branchesMax } from '../base/limits.ts';
 import { BatchLog, type Split } from './batch-log.ts';
 import type { Batch } from './batch.ts';
 import { virtualReplicaOf } from './branches.ts';
-import { nobleCrypto } from './crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 
 const space = '0'.repeat(32) as SpaceId;
 const replica = (n: number) => (n + 10).toString(16).padStart(32, '0') as ReplicaId;

@@ -6,7 +6,7 @@ import { spaceKeysOf } from '../base/space-keys.ts';
 import { isWeakKey } from '../base/weak-keys.ts';
 import { encodeUnsigned, withSignature, type BatchHeader, type Certificate } from './batch.ts';
 import { certificateFor, certificateHolds } from './certificate.ts';
-import { nobleCrypto } from './crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 
 /**
  * Chalkias, Garillot, Nikolaenko 2020, table 1: all encodings of points of small order, and their

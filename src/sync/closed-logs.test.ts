@@ -7,7 +7,7 @@ import type { VectorClock } from '../clocks/vector-clock.ts';
 import { decodeBatch, encodeUnsigned, unsignedBatch, type Batch } from './batch.ts';
 import { BatchLog } from './batch-log.ts';
 import { certificateFor } from './certificate.ts';
-import { nobleCrypto } from './crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { foldClock, unfoldClock } from './fold-clock.ts';
 
 const keys = spaceKeysOf(nobleCrypto, new Uint8Array(32).fill(7));

@@ -1,4 +1,4 @@
-/** Leaves sealed logs (`seals.ts`) out of the clocks that peers exchange. */
+/** Leaves sealed logs (`closed-logs.ts`) out of the clocks that peers exchange. */
 import type { ReadonlyVectorClock, VectorClock } from '../clocks/vector-clock.ts';
 import type { BatchLog } from './batch-log.ts';
 

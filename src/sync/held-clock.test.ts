@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { ReplicaId } from '../base/ids.ts';
 import { Author } from '../replica/lone.testing.ts';
 import { BatchLog } from './batch-log.ts';
-import { nobleCrypto } from './crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import type { Batch } from './batch.ts';
 import { HeldClock } from './held-clock.ts';
 

@@ -5,7 +5,7 @@ import { toHex } from '../base/bytes.ts';
 import { Writer } from '../base/codec.ts';
 import { merkleAnswerBytesMax, merkleItemsMax, merkleKeysMax } from '../base/limits.ts';
 import { SeededRandom } from '../base/random.ts';
-import { nobleCrypto } from './crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { decodeMerkleItems, encodeMerkleItems, type MerkleItem } from './merkle-messages.ts';
 import { bucketKeysMax, type Key } from './merkle-nodes.ts';
 import { MerkleTree } from './merkle-tree.ts';

@@ -1,7 +1,7 @@
 /** For tests: keys, and a walk between two trees with what it cost. */
 import type { SeededRandom } from '../base/random.ts';
 import { utf8, toHex } from '../base/bytes.ts';
-import { nobleCrypto } from './crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { decodeMerkleItems, encodeMerkleItems, type Short } from './merkle-messages.ts';
 import type { Key } from './merkle-nodes.ts';
 import { MerkleTree } from './merkle-tree.ts';

@@ -25,7 +25,7 @@ const programs: readonly (readonly [string, RegExp])[] = [
   ['Pinterest', /\bPinterest\//],
   ['Google', /\bGSA\//],
 ];
-/** `inProgram` in status/failure-words.ts has a sentence for this value. */
+/** `inProgram` in status/failure-strings.ts has a sentence for this value. */
 const unnamed = 'unknown';
 
 /** What marks such a page, apart from the user agent. */

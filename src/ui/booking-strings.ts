@@ -4,11 +4,11 @@
  */
 import { resourcesMax } from '../base/limits.ts';
 import type { DeviceId } from '../base/ids.ts';
-import type { WishState } from '../replica/group/client.ts';
-import type { GroupView, RecoveryRefusal } from '../replica/group/view.ts';
-import type { Wish } from '../bookings/booking-sheet.ts';
+import type { WishState } from '../replica/raft-group/client.ts';
+import type { GroupView, RecoveryRefusal } from '../replica/raft-group/view.ts';
+import type { Wish } from '../services/bookings/booking-sheet.ts';
 import { nameOf } from './names.ts';
-import type { Tone } from './pill-words.ts';
+import type { Tone } from './pill-strings.ts';
 import { t } from './messages.ts';
 import { numberOf, wholeListOf } from './format.ts';
 

@@ -5,7 +5,7 @@
  * said only if it can have been today, and a time ahead of our own clock is shown with its whole date.
  */
 import { clockDriftMaxMs } from '../base/limits.ts';
-import { words } from './format-words.ts';
+import { words } from './format-strings.ts';
 import { cachedIntl, dateFormat, numberFormat } from './intl-cache.ts';
 
 export const numberOf = (value: number, decimals = 0): string =>

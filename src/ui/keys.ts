@@ -6,7 +6,7 @@
  * shortcut is the key at the same place, as it is in operating systems.
  */
 import type { Press } from './letter-key.ts';
-import { words } from './key-words.ts';
+import { words } from './key-strings.ts';
 export const isApple = /Mac|iPhone|iPad/.test(navigator.userAgent);
 
 const names: Readonly<Record<string, string>> = {

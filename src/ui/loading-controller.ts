@@ -6,7 +6,7 @@ import {
   type ReactiveControllerHost,
   type TemplateResult,
 } from 'lit';
-import { words } from './loading-words.ts';
+import { words } from './loading-strings.ts';
 
 export class LoadingController implements ReactiveController {
   readonly #host: ReactiveControllerHost;

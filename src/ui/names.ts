@@ -1,6 +1,6 @@
 /** What people are called. */
 import { englishName, isNumberedName } from '../base/stored-names.ts';
-import { nameWords } from './name-words.ts';
+import { nameWords } from './name-strings.ts';
 
 /** A stored name as it is drawn, with placeholders in the page's language. Never store or compare the result. */
 export function nameOf(stored: string): string {

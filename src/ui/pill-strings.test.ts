@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Pill } from '../replica/status.ts';
 import { peer, status } from '../app/testing/plain-status.ts';
 import { isDip } from '../app/session/dip.ts';
-import { pillWords } from './pill-words.ts';
+import { pillWords } from './pill-strings.ts';
 
 const sentence = (pill: Pill, joining = false): string => {
   const { word, detail } = pillWords(status(pill), joining);

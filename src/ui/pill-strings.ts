@@ -1,7 +1,7 @@
 /**
  * What the pill says. Pure. Its words are verbs that people use; each says what is true now, never
- * more. What is said below it, and in the notices under the bar, loads later: evidence-words.ts,
- * app/status/notice-words.ts.
+ * more. What is said below it, and in the notices under the bar, loads later: evidence-strings.ts,
+ * app/status/notice-strings.ts.
  */
 import { assertNever } from '../base/assert.ts';
 import type { Keeping, SyncStatus } from '../replica/status.ts';
@@ -23,7 +23,7 @@ export interface PillWords {
   readonly isAlone?: boolean;
 }
 
-/** What the pill reads of `LockState` (src/space/locks/locks.ts), which lies above this folder. */
+/** What the pill reads of `LockState` (src/space/access/api.ts), which lies above this folder. */
 interface LockStanding {
   readonly leftOut: object | undefined;
   readonly leftBehind: { readonly name: string; readonly acceptedBy: string | undefined } | undefined;

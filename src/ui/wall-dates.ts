@@ -1,7 +1,7 @@
 /** Dates and times that have no zone, in the page's locale. */
 import { monthNames, wallTime } from '../base/time-span.ts';
 import { pageLanguage } from './language.ts';
-import { spanWords } from './span-words.ts';
+import { spanWords } from './span-strings.ts';
 import { formatDate } from './format.ts';
 
 export const wholeDay = { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' } as const;

@@ -1,7 +1,7 @@
 /** Programs book in virtual time, on a line with round trips of 0.6 s. */
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../base/ids.ts';
-import { closingKey, closingValue } from '../bookings/sign-up.ts';
+import { closingKey, closingValue } from '../services/bookings/sign-up.ts';
 import { withPrograms } from '../sim/year/programs.ts';
 
 const roundTripMs = 600;

@@ -5,16 +5,16 @@
  * Texts and errors such as `SpaceClosed` therefore come from the space, and are never constructed here.
  */
 import { catalogueIdOf, firstPageIdOf, type DocumentId } from '../base/ids.ts';
-import { KnownDecisions } from '../bookings/known-decisions.ts';
-import { DecidedWishes } from '../bookings/decided-wishes.ts';
-import { DecisionRecord } from '../replica/group/decision-record.ts';
+import { KnownDecisions } from '../services/bookings/known-decisions.ts';
+import { DecidedWishes } from '../services/bookings/decided-requests.ts';
+import { DecisionRecord } from '../replica/raft-group/decision-record.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { TextSession, ValuesSession } from '../space/documents.ts';
 import { isolated } from '../space/edits.ts';
 import { BookingService } from '../space/services/bookings.ts';
 import type { Space } from '../space/space.ts';
 import { coalesced, type Watched } from '../space/until.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { LiveCatalogue } from './model/live-catalogue.ts';
 import { Directory, type PersonRef } from './model/people.ts';
 import { SignedDirectory } from './model/signed-directory.ts';

@@ -5,7 +5,7 @@ import { catalogueIdOf, firstPageIdOf, type DocumentId } from '../base/ids.ts';
 import { markedInFolder } from '../space/erasure/marked.testing.ts';
 import { soon } from '../space/spaces.testing.ts';
 import { TestNetwork } from '../space/testing.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { keyOf } from '../base/values.ts';
 import { knownKinds } from '../base/document-kinds.ts';
 import { openWorkspace } from './index.ts';

@@ -1,4 +1,4 @@
-/** Reading what the app wrote, and the examples. e2e/card-bot.spec.ts runs them beside the app. */
+/** Reading what the app wrote, and the examples. e2e/library/card-bot.spec.ts runs them beside the app. */
 import { cp, readdir, readFile } from 'node:fs/promises';
 import { join, sep } from 'node:path';
 import { expect, test } from 'vitest';

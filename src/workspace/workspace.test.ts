@@ -3,7 +3,7 @@ import { catalogueIdOf } from '../base/ids.ts';
 import type { Space } from '../space/space.ts';
 import { soon } from '../space/spaces.testing.ts';
 import { TestNetwork, type TestSpaceOptions } from '../space/testing.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { nobleCrypto } from '../base/crypto.ts';
 import { openWorkspace } from './index.ts';
 import { cardValues } from './model/card-values.ts';
 import { readReview } from './model/review.ts';

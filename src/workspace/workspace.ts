@@ -1,6 +1,6 @@
 /** The list of a space's documents, as the app's sidebar shows it. */
 import { newDocumentId, type DocumentId } from '../base/ids.ts';
-import { setOfflineSignUp } from '../bookings/held-tickets.ts';
+import { setOfflineSignUp } from '../services/bookings/held-tickets.ts';
 import type { OpId } from '../crdt/context.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { Space } from '../space/space.ts';

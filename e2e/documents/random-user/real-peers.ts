@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { EditorView, KeyBinding } from '@codemirror/view';
 import { expect, type Browser, type JSHandle, type Locator, type Page } from '@playwright/test';
 import { build } from 'vite';
-import { drawnIn } from '../../src/app/testing/random-user/drawn.ts';
+import { drawnIn } from '../../../src/app/testing/random-user/drawn.ts';
 import {
   selectors,
   type CellAddress,
@@ -13,12 +13,12 @@ import {
   type OpenDriver,
   type PasteSource,
   type Views,
-} from '../../src/app/testing/random-user/driver.ts';
-import { htmlOfExport } from '../../src/app/testing/random-user/exported.ts';
-import type * as Probe from '../../src/app/testing/random-user/probe.ts';
-import { Writer, allEqual } from '../writer.ts';
+} from '../../../src/app/testing/random-user/driver.ts';
+import { htmlOfExport } from '../../../src/app/testing/random-user/exported.ts';
+import type * as Probe from '../../../src/app/testing/random-user/probe.ts';
+import { Writer, allEqual } from '../../support/writer.ts';
 import { installTurns } from './turns.ts';
-import { unfold } from '../access-screens.ts';
+import { unfold } from '../../access/access-screens.ts';
 
 declare global {
   var probe: typeof Probe;

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import type { Page } from '@playwright/test';
 import { WebSocket } from 'ws';
-import type { AppServer } from '../server.ts';
+import type { AppServer } from '../../support/server.ts';
 
 export interface Scene {
   readonly server: AppServer;

@@ -1,7 +1,7 @@
 /** Journeys through a device's settings, and through what can go wrong on it. */
 import { randomBytes } from 'node:crypto';
 import { expect } from '@playwright/test';
-import { encodeLinkFragment } from '../../src/base/space-keys.ts';
+import { encodeLinkFragment } from '../../../src/base/space-keys.ts';
 import type { Journey } from './tour.ts';
 
 export const settings: Journey = async tour => {
@@ -87,7 +87,7 @@ export const iPhone: Journey = async ({ another, run }) => {
   await tour.page.goto(run.url);
   await tour.look('safari', tour.inside('ws-notice'));
   await tour.write('Verein');
-  await tour.page.route('**/courier.worker-*', route => route.abort());
+  await tour.page.route('**/commit.worker-*', route => route.abort());
   await tour.page.reload();
   await tour.write(' Hallo');
   await tour.look('keep-open', tour.inside('ws-keep-open'));
@@ -98,17 +98,17 @@ export const failing: Journey = async tour => {
   const { url } = tour.run;
   await tour.write('Verein');
   await tour.shareLink();
-  await page.route('**/courier.worker-*', route => route.abort());
+  await page.route('**/commit.worker-*', route => route.abort());
   await page.reload();
   await tour.write(' Hallo');
   await tour.look('not-saved', tour.inside('ws-not-kept'));
-  await page.unroute('**/courier.worker-*');
+  await page.unroute('**/commit.worker-*');
   await page.locator('ws-not-kept').waitFor({ state: 'detached' });
 
   await page.goto(`${url}/icon.svg`);
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Storage.clearDataForOrigin', { origin: url, storageTypes: 'indexeddb' });
-  await page.route(/\/agreement-/, route =>
+  await page.route(/\/raft-group-/, route =>
     route.request().resourceType() === 'script' ? route.abort() : route.continue(),
   );
   await page.goto(url);

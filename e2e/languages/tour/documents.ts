@@ -1,5 +1,5 @@
 /** Journeys through each kind of document, its guests' page, and importing. */
-import { sound } from '../attached.ts';
+import { sound } from '../../documents/attached.ts';
 import type { Journey, Tour } from './tour.ts';
 
 export const writing: Journey = async tour => {

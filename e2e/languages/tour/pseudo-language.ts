@@ -5,9 +5,9 @@
 import { setTimeout } from 'node:timers/promises';
 import { TYPE } from '@formatjs/icu-messageformat-parser';
 import type { BrowserContext } from '@playwright/test';
-import { messagesOfPage } from '../../scripts/build/messages.ts';
-import { allElements, compile } from '../../scripts/messages/icu.ts';
-import { readCatalogue, translatedLanguages } from '../../scripts/messages/catalogues.ts';
+import { messagesOfPage } from '../../../scripts/build/messages.ts';
+import { allElements, compile } from '../../../scripts/messages/icu.ts';
+import { readCatalogue, translatedLanguages } from '../../../scripts/messages/catalogues.ts';
 
 export const pseudo = (text: string): string =>
   text.replace(/[aeiou]/gi, vowel => `${vowel}\u0301${vowel.toLowerCase()}\u0302`).normalize();

@@ -7,7 +7,7 @@ import {
   type Page,
   type Request,
 } from '@playwright/test';
-import { Writer } from '../writer.ts';
+import { Writer } from '../../support/writer.ts';
 import { layoutFaults } from './layout-faults.ts';
 import { inLanguage, pseudo, servePseudoLanguage } from './pseudo-language.ts';
 import { readScreen } from './read-screen.ts';

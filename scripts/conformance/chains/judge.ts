@@ -1,11 +1,11 @@
 /** The chain tables of 3FS: the next chain, what one replica may become, and what to send a returning one. */
-import { whatToSend, type KeyVersions } from '../../../src/replication/primary-backup/catch-up.ts';
+import { whatToSend, type KeyVersions } from '../../../src/toolkit/replication/primary-backup/catch-up.ts';
 import {
   nextChain,
   replicaStates,
   type Health,
   type ReplicaState,
-} from '../../../src/replication/primary-backup/view.ts';
+} from '../../../src/toolkit/replication/primary-backup/view.ts';
 import type { JudgeCases } from '../cases.ts';
 import { compare, type Difference } from '../stories.ts';
 

@@ -2,10 +2,10 @@
 import type { ReplicaId } from '../../../src/base/ids.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { covers } from '../../../src/clocks/vector-clock.ts';
-import type { Quorum } from '../../../src/replication/quorum/config.ts';
-import { readRepairs } from '../../../src/replication/quorum/read-repair.ts';
-import { estimateStaleness, type Staleness } from '../../../src/replication/quorum/staleness.ts';
-import { isEnough, verdictOf, type Tally } from '../../../src/replication/quorum/tally.ts';
+import type { Quorum } from '../../../src/toolkit/replication/quorum/config.ts';
+import { readRepairs } from '../../../src/toolkit/replication/quorum/read-repair.ts';
+import { estimateStaleness, type Staleness } from '../../../src/toolkit/replication/quorum/staleness.ts';
+import { isEnough, verdictOf, type Tally } from '../../../src/toolkit/replication/quorum/tally.ts';
 import type { JudgeCases } from '../cases.ts';
 import { compare, type Difference } from '../stories.ts';
 

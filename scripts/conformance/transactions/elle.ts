@@ -10,14 +10,17 @@ import {
   violations,
   type LevelRule,
   type TransactionVerdict,
-} from '../../../src/consistency/transactions/check.ts';
+} from '../../../src/toolkit/consistency/transactions/check.ts';
 import {
   orders,
   type AnomalyType,
   type Order,
   type RecordedTransaction,
-} from '../../../src/consistency/transactions/history.ts';
-import { assumptions, type VersionKnowledge } from '../../../src/consistency/transactions/registers.ts';
+} from '../../../src/toolkit/consistency/transactions/history.ts';
+import {
+  assumptions,
+  type VersionKnowledge,
+} from '../../../src/toolkit/consistency/transactions/registers.ts';
 import { asTransactions, readCalls } from './events.ts';
 import { readJson, readVerdictOf, type Judged } from './files.ts';
 

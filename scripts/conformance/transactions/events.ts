@@ -1,5 +1,8 @@
 /** Jepsen's histories as JSON lines: an `invoke`, and later an `ok`, `fail` or `info` of the same process. */
-import type { MicroOperation, RecordedTransaction } from '../../../src/consistency/transactions/history.ts';
+import type {
+  MicroOperation,
+  RecordedTransaction,
+} from '../../../src/toolkit/consistency/transactions/history.ts';
 import { readText } from './files.ts';
 
 interface JepsenEvent {

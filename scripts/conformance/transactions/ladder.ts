@@ -1,6 +1,9 @@
 /** Register histories in sessions, each judged at ten levels. */
-import { checkLevel, consistencyLevels } from '../../../src/consistency/transactions/axioms.ts';
-import type { MicroOperation, RecordedTransaction } from '../../../src/consistency/transactions/history.ts';
+import { checkLevel, consistencyLevels } from '../../../src/toolkit/consistency/transactions/axioms.ts';
+import type {
+  MicroOperation,
+  RecordedTransaction,
+} from '../../../src/toolkit/consistency/transactions/history.ts';
 import { readJson, type Judged } from './files.ts';
 
 interface Ladder {

@@ -3,7 +3,7 @@ import {
   checkTransactions,
   describeAnomaly,
   violations,
-} from '../../../src/consistency/transactions/check.ts';
+} from '../../../src/toolkit/consistency/transactions/check.ts';
 import { asTransactions, readCalls, type Call } from './events.ts';
 import { readVerdictOf, type Judged } from './files.ts';
 

@@ -1,6 +1,6 @@
 /** Loads the locks of a space for a component, and draws it again when they change. */
 import type { ReactiveControllerHost } from 'lit';
-import type { Locks } from '../../space/locks/locks.ts';
+import type { Locks } from '../../space/access/api.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { Following } from '../../ui/following.ts';
 

@@ -3,7 +3,7 @@
  * from the log and from whom this browser knew, and kept until the next lock.
  */
 import { isId, type DeviceId } from '../../base/ids.ts';
-import type { LockInForce, LockState } from '../../space/locks/locks.ts';
+import type { LockInForce, LockState } from '../../space/access/api.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 

@@ -1,9 +1,9 @@
 import type { DeviceId } from '../../base/ids.ts';
-import type { LockState } from '../../space/locks/locks.ts';
+import type { LockState } from '../../space/access/api.ts';
 import { ask } from '../../ui/ask.ts';
 import { tell } from '../../ui/tell.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 export interface AdminQuestion {
   readonly type: 'admin';

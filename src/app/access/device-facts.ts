@@ -1,7 +1,7 @@
 /** What the list of who stays knows and says of each device. */
 import { catalogueIdOf, type DeviceId } from '../../base/ids.ts';
-import type { Candidate } from '../../space/locks/locks.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import type { Candidate } from '../../space/access/api.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { shownTitleOf } from '../documents/deleted-documents.ts';
 import { isDrawnName } from '../people/first-profile.ts';
@@ -9,7 +9,7 @@ import { isAlwaysOn } from '../session/devices.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { storedName, knownName } from './names.ts';
 import type { Listed } from './staying.ts';
-import { words, type EditedPlace } from './new-lock-words.ts';
+import { words, type EditedPlace } from './rotation-strings.ts';
 import { whenOf } from '../../ui/format.ts';
 
 export function listedOf(session: SpaceSession, candidate: Candidate, isLate: boolean): Listed {

@@ -1,11 +1,11 @@
 /** What the devices of a lock are called. A lock lists keys; names come from the log and from meetings. */
 import type { DeviceId } from '../../base/ids.ts';
-import { kindIn } from '../../space/locks/device-kind.ts';
-import type { LockSigner } from '../../space/locks/locks.ts';
+import { kindIn } from '../../space/access/device-kind.ts';
+import type { LockSigner } from '../../space/access/api.ts';
 import { deviceLabel } from '../people/device-name.ts';
 import { Naming } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { nameOf } from '../../ui/names.ts';
 import { englishName } from '../../base/stored-names.ts';
 

@@ -1,16 +1,16 @@
 /** Puts an offer to change access as a question whose two buttons say what they do. */
 import type { DeviceId } from '../../base/ids.ts';
-import type { Offer } from '../../space/locks/locks.ts';
+import type { Offer } from '../../space/access/api.ts';
 import { nameOf } from '../../ui/names.ts';
 import { whenOf } from '../../ui/format.ts';
 import { adminsOf } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { NoticeText } from '../status/notice-text.ts';
 import { knownName, namesOf, namesOfRemoved, signerOf } from './names.ts';
-import { notices, words } from './notice-words.ts';
-import { words as all } from './words.ts';
+import { notices, words } from './notice-strings.ts';
+import { words as all } from './strings.ts';
 import { deviceLabel } from '../people/device-name.ts';
-import { kindName } from '../people/kind-words.ts';
+import { kindName } from '../people/kind-strings.ts';
 
 interface OfferQuestion {
   readonly text: NoticeText;

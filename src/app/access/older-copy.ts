@@ -1,4 +1,4 @@
-import type { LockState } from '../../space/locks/locks.ts';
+import type { LockState } from '../../space/access/api.ts';
 import { isRestoredSince } from '../session/restored.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 

@@ -4,7 +4,7 @@ import { page, userEvent } from 'vitest/browser';
 import type { DocumentId } from '../../base/ids.ts';
 import { beginThread } from '../comments/comments.ts';
 import { addCard, addColumn } from '../../workspace/model/board.ts';
-import { addBookable, addWish, readBookings } from '../../bookings/booking-sheet.ts';
+import { addBookable, addWish, readBookings } from '../../services/bookings/booking-sheet.ts';
 import { asMarkdown, asTables } from '../documents/bookings/content.ts';
 import { addDocument, removeDocument } from '../../workspace/model/catalogue.ts';
 import { beginPoll, readPoll } from '../../workspace/model/poll.ts';

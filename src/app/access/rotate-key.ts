@@ -1,5 +1,5 @@
 /** Makes a lock from a screen. */
-import type { LockRefusal, Locks, NewLock } from '../../space/locks/locks.ts';
+import type { LockRefusal, Locks, NewLock } from '../../space/access/api.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 
 /** Resolves with undefined once the tab works under the new key. */

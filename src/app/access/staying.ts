@@ -3,7 +3,7 @@
  * nothing, so where a member and an intruder look alike there is no proposal and the person chooses.
  */
 import type { DeviceId } from '../../base/ids.ts';
-import type { Candidate } from '../../space/locks/locks.ts';
+import type { Candidate } from '../../space/access/api.ts';
 
 /** A device that was not seen for this long may have changed hands. */
 export const quietMs = 90 * 24 * 60 * 60 * 1000;

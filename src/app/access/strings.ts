@@ -1,5 +1,5 @@
 /** What is said about who may read and write. A pair is a strong sentence and the rest. */
-import type { LockRefusal } from '../../space/locks/locks.ts';
+import type { LockRefusal } from '../../space/access/api.ts';
 import { onDay, listOf, dayOf } from '../../ui/format.ts';
 import { bold } from '../../ui/bold.ts';
 import { rich, t } from '../../ui/messages.ts';

@@ -5,21 +5,21 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
-import type { Locks } from '../../space/locks/locks.ts';
+import type { Locks } from '../../space/access/api.ts';
 import { nameOf } from '../../ui/names.ts';
-import { words as sharing } from '../sharing/words.ts';
+import { words as sharing } from '../sharing/strings.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import { LocksController } from './locks-controller.ts';
+import { LocksController } from './access-controller.ts';
 import { knownName } from './names.ts';
-import { makeLock } from './new-lock.ts';
-import { words as all } from './words.ts';
+import { makeLock } from './rotate-key.ts';
+import { words as all } from './strings.ts';
 import { styles } from './ws-access.styles.ts';
 import { isAdmin } from './admins.ts';
-import { errorText } from '../status/error-words.ts';
-import { words as newLock } from './new-lock-words.ts';
+import { errorText } from '../status/error-strings.ts';
+import { words as newLock } from './rotation-strings.ts';
 
 const words = all.access;
 

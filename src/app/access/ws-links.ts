@@ -1,18 +1,18 @@
 /** In Share, below the link: the links that work, and the way to end them all. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import type { EditingLink } from '../../space/locks/locks.ts';
+import type { EditingLink } from '../../space/access/api.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import { LocksController } from './locks-controller.ts';
+import { LocksController } from './access-controller.ts';
 import { namesOf } from './names.ts';
-import { words as all } from './words.ts';
+import { words as all } from './strings.ts';
 import { styles } from './ws-links.styles.ts';
 
 import { nameOf } from '../../ui/names.ts';
-import { notices, words as noticeWords } from './notice-words.ts';
+import { notices, words as noticeWords } from './notice-strings.ts';
 
 const words = all.links;
 /** A space without a lock has one link, and no record of who used it. */

@@ -1,18 +1,18 @@
 /** Removing, links and notices, as people see them. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import type { Candidate, LockInForce, LockState } from '../../space/locks/locks.ts';
+import type { Candidate, LockInForce, LockState } from '../../space/access/api.ts';
 import { lockNote } from '../../base/ids.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { setRestored } from '../session/restored.ts';
 import { showSpace } from '../shell.ts';
 import { accessibilityFaults, faultsInTheme } from '../testing/axe.ts';
-import type { PlainLocks } from '../testing/plain-locks.ts';
+import type { PlainLocks } from '../testing/plain-access.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { device, peer, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { quietMs } from './staying.ts';
-import { notices } from './notice-words.ts';
+import { notices } from './notice-strings.ts';
 
 const root = screenForEach();
 let session: PlainSession;

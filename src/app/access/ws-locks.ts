@@ -5,8 +5,8 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import type { DeviceId } from '../../base/ids.ts';
-import type { LeftBehind, LockState, Offer } from '../../space/locks/locks.ts';
-import { dismissReports } from '../../space/locks/removal.ts';
+import type { LeftBehind, LockState, Offer } from '../../space/access/api.ts';
+import { dismissReports } from '../../space/access/removal.ts';
 import { nameOf } from '../../ui/names.ts';
 import { adminsOf } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -14,10 +14,10 @@ import { base } from '../../ui/base.styles.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { lockIcon } from './icons.ts';
-import { keepNews, newsOf, type LockNews } from './lock-news.ts';
+import { keepNews, newsOf, type LockNews } from './access-news.ts';
 import { namesOf, namesOfRemoved, knownName, signerOf } from './names.ts';
 import { isOlderCopy } from './older-copy.ts';
-import { words as all } from './words.ts';
+import { words as all } from './strings.ts';
 import { styles } from './ws-locks.styles.ts';
 import './ws-new-lock.ts';
 import './ws-unshared.ts';
@@ -25,11 +25,11 @@ import type { LockQuestion, WsNewLock } from './ws-new-lock.ts';
 import { askToMakeAdmin, type AdminQuestion, isAdmin } from './admins.ts';
 import { ExpiryController } from '../status/expiry-controller.ts';
 import { setUrgency, type Urgency } from '../status/urgency.ts';
-import { notices, words, type EarlierLinks } from './notice-words.ts';
+import { notices, words, type EarlierLinks } from './notice-strings.ts';
 import { offerQuestion, type LastWrites } from './offer-question.ts';
 import { noticeText, type NoticeText } from '../status/notice-text.ts';
 import { deviceLabel } from '../people/device-name.ts';
-import { kindName } from '../people/kind-words.ts';
+import { kindName } from '../people/kind-strings.ts';
 
 /** A link is mostly confirmed with the first device that is met. */
 const enteringMs = 10_000;

@@ -7,11 +7,11 @@ import { customElement, property, query, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { DeviceId } from '../../base/ids.ts';
-import { kindIn } from '../../space/locks/device-kind.ts';
-import { deviceOf, type PublicKey } from '../../space/locks/lock-state.ts';
-import type { Locks } from '../../space/locks/locks.ts';
-import { type CodeAtStake, type Pairing, codesAtStake, pairingsOf } from '../../space/locks/removal.ts';
-import type { SpaceLocks } from '../../space/locks/space-locks.ts';
+import { kindIn } from '../../space/access/device-kind.ts';
+import { deviceOf, type PublicKey } from '../../space/access/access-state.ts';
+import type { Locks } from '../../space/access/api.ts';
+import { type CodeAtStake, type Pairing, codesAtStake, pairingsOf } from '../../space/access/removal.ts';
+import type { SpaceLocks } from '../../space/access/space-access.ts';
 import { ownDevicesIn } from '../../space/recovery/lost-device.ts';
 import { Naming } from '../session/naming.ts';
 import { lostHref } from '../session/route.ts';
@@ -25,7 +25,7 @@ import { load, whenLoaded } from '../chunks.ts';
 import { knownName, namesOf } from './names.ts';
 import { isOlderCopy } from './older-copy.ts';
 import { factsOf, listedOf } from './device-facts.ts';
-import { makeLock } from './new-lock.ts';
+import { makeLock } from './rotate-key.ts';
 import {
   proposalFor,
   withChoice,
@@ -34,15 +34,15 @@ import {
   type Proposal,
   type Together,
 } from './staying.ts';
-import { words as all } from './words.ts';
+import { words as all } from './strings.ts';
 import { styles } from './ws-new-lock.styles.ts';
 import { showModal } from '../../ui/back.ts';
 import { isAdmin, type AdminQuestion } from './admins.ts';
 import { guestLinksWarning } from '../documents/guest-links.ts';
 import { deviceLabel } from '../people/device-name.ts';
-import { errorText } from '../status/error-words.ts';
+import { errorText } from '../status/error-strings.ts';
 import { wholeListOf } from '../../ui/format.ts';
-import { words } from './new-lock-words.ts';
+import { words } from './rotation-strings.ts';
 
 export type LockQuestion =
   /** `isLost`: only this device goes, and its person's others stay. */

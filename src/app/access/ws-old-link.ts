@@ -1,11 +1,11 @@
 /** In place of the waiting screen, for a guest whose link has ended: what happened, whom to ask. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import type { LockSigner } from '../../space/locks/locks.ts';
+import type { LockSigner } from '../../space/access/api.ts';
 import { nameOf } from '../../ui/names.ts';
 import { styles } from '../sharing/ws-waiting.styles.ts';
 import { base } from '../../ui/base.styles.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 @customElement('ws-old-link')
 export class WsOldLink extends LitElement {

@@ -4,7 +4,7 @@ import { customElement } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { eyeIcon } from './icons.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-reader.styles.ts';
 
 @customElement('ws-reader')

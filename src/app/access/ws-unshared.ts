@@ -7,7 +7,7 @@ import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { saveFile } from '../../ui/save-file.ts';
 import type { SpaceSession, UnsharedWords } from '../session/space-session.ts';
 import { eyeIcon } from './icons.ts';
-import { words as all } from './words.ts';
+import { words as all } from './strings.ts';
 import { styles } from './ws-locks.styles.ts';
 import { setUrgency } from '../status/urgency.ts';
 

@@ -2,7 +2,7 @@
 import { cleanFileName } from '../../space/files/file-list.ts';
 import type { SpaceFile } from '../../space/files/space-file.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { failureSentence } from './words.ts';
+import { failureSentence } from './strings.ts';
 
 export interface Addition {
   readonly name: string;

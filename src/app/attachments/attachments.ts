@@ -5,5 +5,5 @@ import './ws-file.ts';
 export { tabFileEngine } from '../../space/tab/tab-files.ts';
 export { attach } from './attach.ts';
 export { filesOf } from './open-files.ts';
-export { onlyCopiesWarning } from './words.ts';
+export { onlyCopiesWarning } from './strings.ts';
 export { showFiles } from './ws-files.ts';

@@ -6,7 +6,7 @@ import type { MenuItem } from '../../ui/ws-menu.ts';
 import { rowsOf } from '../../workspace/model/folders.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { fileListOf, listedFiles, moveFile } from './listed-files.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 export function organiseItems(session: SpaceSession, id: string): MenuItem[] {
   const file = listedFiles(session).find(one => one.id === id);

@@ -6,7 +6,7 @@ import { bytesOf, listOf, wholeDuration, wholeListOf } from '../../ui/format.ts'
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { t } from '../../ui/messages.ts';
-import { quoted } from '../../ui/quote-words.ts';
+import { quoted } from '../../ui/quote-strings.ts';
 import { nameOf } from '../../ui/names.ts';
 
 export const words = {

@@ -5,7 +5,7 @@ import { base } from '../../ui/base.styles.ts';
 import { Following } from '../../ui/following.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { additionsOf, type Addition } from './additions.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 const shownMax = 4;
 

@@ -18,7 +18,7 @@ import {
   releaseSentence,
   transferSentence,
   words,
-} from './words.ts';
+} from './strings.ts';
 import { styles } from './ws-file.styles.ts';
 import { organiseItems } from './organise.ts';
 

@@ -13,7 +13,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { additionsOf } from './additions.ts';
 import { chooseFiles } from './entrance.ts';
 import { FilesController } from './files-controller.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 const pageLength = 50;
 const searchFrom = 10;

@@ -2,7 +2,7 @@
 import { isEdit, type UndoStep } from '../../workspace/changes/plan-undo.ts';
 import type { Subject } from '../../workspace/changes/space-layout.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { recordedTitle } from '../documents/dates/local-dates.ts';
 
 const excerptLetters = 120;

@@ -22,7 +22,7 @@ import { undosInForce } from '../session/undos.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { losesMore, previewOf, stepsIn, type Section } from './preview.ts';
 import { undoText } from './undo-text.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-changes.styles.ts';
 
 type Stage = 'list' | 'preview' | 'done';

@@ -7,7 +7,7 @@ import { openEditor } from '../editor/editor.ts';
 import { shownPictures } from '../editor/preview/images.ts';
 import { ImageShelf, preview } from '../editor/preview/preview.ts';
 import { markdownType } from '../editor/transfer/copy.ts';
-import { imageIdOf } from '../images/image-shelf.ts';
+import { imageIdOf } from '../images/image-store.ts';
 import { eventually } from '../testing/eventually.ts';
 import { PlainPage } from '../testing/plain-page.ts';
 import { PlainSession, PlainValues } from '../testing/plain-session.ts';

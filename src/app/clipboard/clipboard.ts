@@ -1,11 +1,11 @@
 /** What people bring to a page from the clipboard, and take away from it. */
 import type { Extension } from '@codemirror/state';
 import { roomOnPage } from './room-on-page.ts';
-import type { PictureTaker } from '../images/shelved.ts';
+import type { PictureTaker } from '../images/store-picture.ts';
 import { copies } from './copy.ts';
 import { pastes } from './paste.ts';
 import { pictureFiles, pictureTaker } from './pictures.ts';
-import { places } from './places.ts';
+import { places } from './text-anchors.ts';
 
 export const clipboard = (taker: PictureTaker): Extension => [
   roomOnPage(taker.say),

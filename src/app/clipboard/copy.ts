@@ -5,7 +5,7 @@
 import type { Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView } from '@codemirror/view';
 import { fragmentOf } from '../page/as-html.ts';
-import type { ImageShelf } from '../images/image-shelf.ts';
+import type { ImageShelf } from '../images/image-store.ts';
 import { encodeMarkdown, markdownAttribute, markdownType } from '../editor/transfer/copy.ts';
 import { pictureTaker } from './pictures.ts';
 import { isInCode } from '../editor/transfer/surroundings.ts';

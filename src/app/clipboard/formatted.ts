@@ -5,7 +5,7 @@
 import { literalText } from '../../workspace/text/stored-text.ts';
 import { cleanText } from '../documents/markdown-files.ts';
 import { pictureInUrl } from '../images/data-url.ts';
-import { shelved, wordsOf, type PictureTaker } from '../images/shelved.ts';
+import { shelved, wordsOf, type PictureTaker } from '../images/store-picture.ts';
 import { isBeside } from '../documents/file-names.ts';
 import { tableOf } from './cells.ts';
 import { holdsPictures, type Clip } from './clip.ts';
@@ -13,7 +13,7 @@ import { codeOf, isCode } from './editor-code.ts';
 import { markdownFromHtml, type FromHtml, type NamedPicture } from './html-to-markdown.ts';
 import { withPictures } from './pictures-in-text.ts';
 import { picturesInRtf } from './rtf-pictures.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** Undefined: the plain text may be Markdown. */
 export async function formatted(clip: Clip, taker: PictureTaker): Promise<string | undefined> {

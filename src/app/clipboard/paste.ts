@@ -6,12 +6,12 @@ import { linkAt, linkTo } from '../editor/link-edits.ts';
 import { ownMarkdown } from '../editor/transfer/copy.ts';
 import { safeHref } from '../../workspace/export/safe-href.ts';
 import { isPlainAsked, typedMarkdown } from '../editor/transfer/paste.ts';
-import { imageIdOf } from '../images/image-shelf.ts';
+import { imageIdOf } from '../images/image-store.ts';
 import { clipOf, holdsPictures, isFormatted, isPictures, type Clip } from './clip.ts';
 import { insertPictures, pictureTaker } from './pictures.ts';
-import { openPlace } from './places.ts';
+import { openPlace } from './text-anchors.ts';
 import { isInCode } from '../editor/transfer/surroundings.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 const load = () => import('./formatted.ts');
 

@@ -4,7 +4,7 @@
  */
 import { pictureInUrl } from '../images/data-url.ts';
 import { pictureAddress } from './clip.ts';
-import { linesOf, shelved, wordsOf, type PictureTaker } from '../images/shelved.ts';
+import { linesOf, shelved, wordsOf, type PictureTaker } from '../images/store-picture.ts';
 
 export async function withPictures(text: string, taker: PictureTaker): Promise<string> {
   const taken = new Map<string, readonly string[] | undefined>();

@@ -3,10 +3,10 @@ import { Facet, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { attachFiles } from '../editor/attaching.ts';
 import { chooseImage } from '../editor/choose-image.ts';
-import { linesOf, shelved, wordsOf, type PictureTaker } from '../images/shelved.ts';
+import { linesOf, shelved, wordsOf, type PictureTaker } from '../images/store-picture.ts';
 import { picturesOf } from './clip.ts';
-import { openPlace } from './places.ts';
-import { words } from './words.ts';
+import { openPlace } from './text-anchors.ts';
+import { words } from './strings.ts';
 
 export const pictureTaker = Facet.define<PictureTaker, PictureTaker | undefined>({
   combine: values => values[0],

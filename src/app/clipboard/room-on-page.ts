@@ -6,7 +6,7 @@ import { Prec, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { holdsPictures, pictureAddress } from './clip.ts';
 import { pageLengthMax } from '../documents/markdown-files.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { numberOf } from '../../ui/format.ts';
 
 /** People can still write on a page that is already longer: this much counts as typing. */

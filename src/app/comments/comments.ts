@@ -33,7 +33,7 @@ export interface Comment {
   readonly text: string;
 }
 
-/** What tells a thread's words from equal ones, once its anchor is gone (`thread-place.ts`). */
+/** What tells a thread's words from equal ones, once its anchor is gone (`thread-position.ts`). */
 export interface QuoteContext {
   readonly before: string;
   readonly after: string;

@@ -4,7 +4,7 @@ import { Text } from '../../crdt/text/text.ts';
 import { replicaId } from '../../crdt/text/text.model.ts';
 import type { TextAnchor } from '../session/document-session.ts';
 import { beginThread, readThreads } from './comments.ts';
-import { contextOf, placeOfThread } from './thread-place.ts';
+import { contextOf, placeOfThread } from './thread-position.ts';
 
 /** A page with a comment on what stands in brackets. */
 function commented(marked: string, { hasContext = true } = {}) {

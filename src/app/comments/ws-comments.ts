@@ -9,7 +9,7 @@ import type { Document } from '../../crdt/document/document.ts';
 import { keepFocus } from '../../ui/keep-focus.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
 import { ValuesController } from '../documents/values-controller.ts';
-import { namingWords } from '../session/naming-words.ts';
+import { namingWords } from '../session/naming-strings.ts';
 import { isErasedLog } from '../session/naming.ts';
 import {
   beginThread,
@@ -33,9 +33,9 @@ import { panelStyles } from '../../ui/panel.styles.ts';
 import { whenOf } from '../../ui/format.ts';
 import { keyNames } from '../../ui/keys.ts';
 import { withMentions } from '../../ui/mentions.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-comments.styles.ts';
-import { contextOf, placeOfThread } from './thread-place.ts';
+import { contextOf, placeOfThread } from './thread-position.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { draftOf, storeDraft } from '../../ui/drafts.ts';
 import { draftField, submitDraft } from '../../ui/field.ts';

@@ -1,7 +1,7 @@
 /** What is shown if a document was removed while someone was reading it. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DocumentsView } from './documents-controller.ts';
-import { kindWords } from './kind-words.ts';
+import { kindWords } from './kind-strings.ts';
 
 /** Whether there is something to read and to write on. */
 export function isReadable({ absence }: DocumentsView): boolean {

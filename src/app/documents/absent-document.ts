@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { DocumentsView } from './documents-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isErased } from './deleted-documents.ts';
-import { words } from './absent-words.ts';
+import { words } from './absent-strings.ts';
 
 /** `restore`: puts it back into the list. A reader has none. */
 export function absentDocument(

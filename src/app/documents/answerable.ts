@@ -2,7 +2,7 @@ import { catalogueIdOf, isId, type DocumentId } from '../../base/ids.ts';
 import { isAnswerableKind } from '../../base/document-kinds.ts';
 import { ownDocumentsPrefix } from '../../guests/own-documents.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { documentHref } from '../session/route.ts';
 

@@ -3,7 +3,7 @@ import { knownKinds, type DocumentKind } from '../../base/document-kinds.ts';
 import type { IconName } from '../../ui/all-icons.ts';
 import type { Content, Kind } from './kind.ts';
 import * as all from './kinds.ts';
-import { kindWords } from './kind-words.ts';
+import { kindWords } from './kind-strings.ts';
 
 export const kinds: Readonly<Record<DocumentKind, Kind>> = all;
 /** In the order of menus. */

@@ -1,6 +1,6 @@
 import { dayOf } from '../../ui/format.ts';
 import type { RemovedEntry } from '../../workspace/model/catalogue.ts';
-import { namingWords } from '../session/naming-words.ts';
+import { namingWords } from '../session/naming-strings.ts';
 import { isErasedLog, Naming } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 

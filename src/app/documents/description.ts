@@ -5,7 +5,7 @@ import { withAddresses } from '../../workspace/export/bare-address.ts';
 import { descriptionLengthMax, descriptionOf } from '../../workspace/model/description.ts';
 import { setValue } from '../../workspace/model/edits.ts';
 import { addToReview } from '../../workspace/model/review.ts';
-import { words } from './editing-words.ts';
+import { words } from './editing-strings.ts';
 import type { Editing } from './editing.ts';
 
 export function descriptionField(editing: Editing, isEditable: boolean): unknown {

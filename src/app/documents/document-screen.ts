@@ -17,7 +17,7 @@ import { cleanTitle, keyOf } from '../../base/values.ts';
 import { DirectoryController } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { Viewer } from './rename-traces.ts';
-import { words } from './editing-words.ts';
+import { words } from './editing-strings.ts';
 import { editingOf, type Editing } from './editing.ts';
 import { trashOf, deleterOf } from '../../workspace/model/edits.ts';
 import type { DocumentElement, Items } from './kind.ts';

@@ -4,13 +4,13 @@
  */
 import { assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
-import { setOfflineSignUp } from '../../bookings/held-tickets.ts';
+import { setOfflineSignUp } from '../../services/bookings/held-tickets.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { whenIdle } from '../../space/tab/when-idle.ts';
 import { addCard, addColumn, beginBoard, fillCard, readBoard } from '../../workspace/model/board.ts';
 import { addComment } from '../../workspace/model/card-comments.ts';
-import { addBookable } from '../../bookings/booking-sheet.ts';
+import { addBookable } from '../../services/bookings/booking-sheet.ts';
 import { addAnswer, beginPoll, setSeveral } from '../../workspace/model/poll.ts';
 import { keyOf } from '../../base/values.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
@@ -20,7 +20,7 @@ import type { Content, IncomingCard } from './incoming.ts';
 import { cardOf, wholeNoteOf } from './list-limits.ts';
 import { descriptionLengthMax } from '../../workspace/model/description.ts';
 import type { ListItem } from './list.ts';
-import { firstColumns } from './board/column-words.ts';
+import { firstColumns } from './board/column-strings.ts';
 
 /** What a page takes in one go, in UTF-16 units: some milliseconds. */
 const pieceUnits = 64 * 1024;

@@ -2,7 +2,7 @@
 import type { Question } from '../../ui/ask.ts';
 import { type Verb } from './kind.ts';
 import { listOf } from '../../ui/format.ts';
-import { guestLimits } from '../../guests/limits.ts';
+import { guestLimits } from '../../services/guest-links/limits.ts';
 import { t } from '../../ui/messages.ts';
 import { nameOf } from '../../ui/names.ts';
 import { recordedTitle } from './dates/local-dates.ts';

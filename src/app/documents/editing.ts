@@ -19,7 +19,7 @@ import {
   type Notice,
   type Party,
 } from '../../workspace/model/agreed.ts';
-import { words } from './editing-words.ts';
+import { words } from './editing-strings.ts';
 import { restoreNode, trashNode, type Edit } from '../../workspace/model/edits.ts';
 import type { Items } from './kind.ts';
 import type { Target } from '../../workspace/model/review.ts';

@@ -1,5 +1,5 @@
-import { quoted } from '../../ui/quote-words.ts';
-import { andMore } from './example-words.ts';
+import { quoted } from '../../ui/quote-strings.ts';
+import { andMore } from './example-strings.ts';
 import { wholeListOf } from '../../ui/format.ts';
 const shortened = (text: string): string => text.slice(0, 200).replace(/^(.{40}).+$/su, '$1…');
 

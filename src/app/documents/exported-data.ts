@@ -1,5 +1,5 @@
 /**
- * Peerloom's own JSON, as `files/exports.ts` writes it. It may have been edited, or come from
+ * Peerloom's own JSON, as `export/exports.ts` writes it. It may have been edited, or come from
  * anybody, so every value is checked.
  *
  * Votes and bookings belong to devices, and nobody can cast them again for others. They come back as
@@ -12,7 +12,7 @@ import { listOf, textOf, textsOf, valuesOf, type Values } from './json-values.ts
 import { literal } from '../../workspace/export/literal.ts';
 import { readCardValues } from '../../workspace/model/card-values.ts';
 import type { Content, Flaw, IncomingCard, Seat } from './incoming.ts';
-import { pickSlotValues } from '../../bookings/slot-values.ts';
+import { pickSlotValues } from '../../services/bookings/slot-values.ts';
 
 /** Of the format that this version writes. */
 const versionMax = 1;

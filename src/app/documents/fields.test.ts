@@ -1,8 +1,8 @@
 /** Walks the declared fields. A new one fails here until it has a sample that shows everywhere. */
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
-import { addBookable, addWish, readBookings } from '../../bookings/booking-sheet.ts';
-import { joinWaitingList } from '../../bookings/waiting-list.ts';
+import { addBookable, addWish, readBookings } from '../../services/bookings/booking-sheet.ts';
+import { joinWaitingList } from '../../services/bookings/waiting-list.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
@@ -27,7 +27,7 @@ import * as bookings from './bookings/content.ts';
 import { editingOf } from './editing.ts';
 import type { Content } from './kind.ts';
 import * as poll from './poll/content.ts';
-import { mapSlotValues } from '../../bookings/slot-values.ts';
+import { mapSlotValues } from '../../services/bookings/slot-values.ts';
 
 const id = 'b0'.repeat(16) as DocumentId;
 const directory = new Directory();

@@ -1,11 +1,11 @@
 /** What *Book for someone…* and *Answer for someone…* share. */
 import { html, type TemplateResult } from 'lit';
 import type { Document } from '../../crdt/document/document.ts';
-import { cleanGuestName } from '../../guests/answer.ts';
-import { guestLimits } from '../../guests/limits.ts';
+import { cleanGuestName } from '../../services/guest-links/answer.ts';
+import { guestLimits } from '../../services/guest-links/limits.ts';
 import type { Answerable } from '../../guests/members/intake.ts';
 import type { Entry } from '../../guests/members/on-behalf.ts';
-import { words } from './editing-words.ts';
+import { words } from './editing-strings.ts';
 import type { Editing } from './editing.ts';
 
 export const theirNameField = (): TemplateResult =>

@@ -5,8 +5,8 @@ import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ListedDocument } from './documents-controller.ts';
-import { guestLinkWords } from './guest-link-words.ts';
-import { quoted } from '../../ui/quote-words.ts';
+import { guestLinkWords } from './guest-link-strings.ts';
+import { quoted } from '../../ui/quote-strings.ts';
 
 export { guestLinkWords };
 

@@ -4,7 +4,7 @@ import type { Dated } from '../../base/time-span.ts';
 import type { CardValues } from '../../workspace/model/card-values.ts';
 import type { ListItem } from './list.ts';
 import type { ParsedRows } from './table-rows.ts';
-import type { SlotValues } from '../../bookings/slot-values.ts';
+import type { SlotValues } from '../../services/bookings/slot-values.ts';
 
 /** A picture in the text, which gets its address once it is stored. */
 export interface PictureInText {
@@ -122,7 +122,7 @@ export interface IncomingDocument {
   readonly flaws: readonly Flaw[];
 }
 
-/** Why a file was left out. words.ts says what would have worked. */
+/** Why a file was left out. strings.ts says what would have worked. */
 export type Reason =
   | 'hidden'
   | 'binary'

@@ -1,6 +1,6 @@
 /** What the first page says of documents. `also` lists search terms for the command. */
 import { t } from '../../ui/messages.ts';
-import { nameWords } from '../../ui/name-words.ts';
+import { nameWords } from '../../ui/name-strings.ts';
 
 export const kindWords = {
   page: {

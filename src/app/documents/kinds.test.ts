@@ -7,7 +7,7 @@ const sources = import.meta.glob<string>(['../**/*.ts', '!./**', '!../testing/**
   eager: true,
 });
 /** The code that decides bookings is loaded for as long as the space is open, whatever is shown. */
-const decides = ['../runtime/agreement.ts', '../runtime/local-group.ts'];
+const decides = ['../runtime/raft-group-services.ts', '../runtime/local-raft-group.ts'];
 /** What's new is a list of named events, such as an assigned card. A kind without any needs no line there. */
 const news = ['../news/findings.ts', '../news/news.ts'];
 

@@ -1,5 +1,5 @@
 /** Says what the limits of boards, polls and booking sheets cut from what comes in. */
-import { placesMax } from '../../bookings/booking-sheet.ts';
+import { placesMax } from '../../services/bookings/booking-sheet.ts';
 import { titleLengthMax } from '../../base/values.ts';
 import type { ListKind } from '../../base/document-kinds.ts';
 import { assertNever } from '../../base/assert.ts';
@@ -10,7 +10,7 @@ import { noteOf, type ListItem } from './list.ts';
 import { noteLengthMax } from '../../workspace/model/notes.ts';
 import { numberOf } from '../../ui/format.ts';
 import { withLocalDates } from '../../ui/wall-dates.ts';
-import { listWords } from './list-words.ts';
+import { listWords } from './list-strings.ts';
 
 const sentence = (cut: keyof typeof listWords.cut, max: number, texts: readonly string[]): string[] =>
   texts.length === 0 ? [] : [listWords.cut[cut](numberOf(max), examples(texts.map(withLocalDates)))];

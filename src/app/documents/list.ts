@@ -8,7 +8,7 @@ import { withoutMarkers } from './list-markers.ts';
 import { cleanText } from './markdown-files.ts';
 import { guessLayout, isKnown, isValue } from './table-layout.ts';
 import { parseRows, type ParsedRows } from './table-rows.ts';
-import type { SlotValues } from '../../bookings/slot-values.ts';
+import type { SlotValues } from '../../services/bookings/slot-values.ts';
 
 /** A longer table in a file is refused. */
 export const rowsMax = 10_000;

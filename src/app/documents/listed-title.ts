@@ -1,5 +1,5 @@
 /** The shelf stores the names of spaces and of recent documents with English placeholders. */
-import { nameWords } from '../../ui/name-words.ts';
+import { nameWords } from '../../ui/name-strings.ts';
 import { kinds } from './by-kind.ts';
 
 export const isUntitled = (stored: string): boolean => stored === '' || stored === kinds.page.storedUntitled;

@@ -8,7 +8,7 @@ import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
 import { gfmTaskListItem, gfmTaskListItemHtml } from 'micromark-extension-gfm-task-list-item';
 import { expect, test } from 'vitest';
 import { fragmentOf } from '../page/as-html.ts';
-import { ImageShelf } from '../images/image-shelf.ts';
+import { ImageShelf } from '../images/image-store.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { literal, literalLines } from '../../workspace/export/literal.ts';
 import { cleanTitle } from '../../base/values.ts';

@@ -2,8 +2,8 @@
 import { withLocalDates } from '../../ui/wall-dates.ts';
 import type { ReviewEntry } from '../../workspace/model/review.ts';
 import { recordedTitle } from './dates/local-dates.ts';
-import { words } from './notice-words.ts';
-import { ruleWords } from './poll/rule-words.ts';
+import { words } from './notice-strings.ts';
+import { ruleWords } from './poll/rule-strings.ts';
 
 const actions = ['renamed', 'changed', 'moved', 'deleted', 'restored'] as const;
 const rules = ['several', 'single', 'tally', 'votes'] as const;

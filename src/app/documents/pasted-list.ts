@@ -4,7 +4,7 @@ import { textOfRow, type List } from './list.ts';
 import { readerFor } from './table-readers.ts';
 import type { ParsedRows } from './table-rows.ts';
 import { previewCells } from './ws-paste-preview.ts';
-import { listWords } from './list-words.ts';
+import { listWords } from './list-strings.ts';
 
 export { addCards } from './document-writer.ts';
 export { fitItems } from './list-limits.ts';

@@ -5,7 +5,7 @@ import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import { cleanTitle } from '../../base/values.ts';
 import type { Directory } from '../../workspace/model/people.ts';
-import { words } from './editing-words.ts';
+import { words } from './editing-strings.ts';
 import { subjectOf, type Party } from '../../workspace/model/agreed.ts';
 import { type Verb } from './kind.ts';
 import { nameOf } from '../../ui/names.ts';

@@ -1,6 +1,6 @@
 /** An item's fields in the page's language. */
 import type { Fields } from '../../workspace/model/fields.ts';
-import { fieldWords } from './field-words.ts';
+import { fieldWords } from './field-strings.ts';
 import { wholeListOf } from '../../ui/format.ts';
 import { nameOf } from '../../ui/names.ts';
 import { cardValues } from '../../workspace/model/card-values.ts';

@@ -1,7 +1,7 @@
 /** Guesses which row of a table is its header, which rows are no items, and what each column means. */
 import { mapCardValues } from '../../workspace/model/card-values.ts';
 import { slotRoleOfName } from './slot-table/column-names.ts';
-import type { OrSlotValueKey } from '../../bookings/slot-values.ts';
+import type { OrSlotValueKey } from '../../services/bookings/slot-values.ts';
 
 export type Rows = readonly (readonly string[])[];
 

@@ -4,7 +4,7 @@ import { cellReader, type CellReader } from './cell-values.ts';
 import { guessLayout, type Layout, type Role } from './table-layout.ts';
 import type { ParsedRows } from './table-rows.ts';
 import { textOfRow, type List, type ListItem } from './list.ts';
-import { listWords } from './list-words.ts';
+import { listWords } from './list-strings.ts';
 
 /** What a table has beside its items. */
 export function frameOf(

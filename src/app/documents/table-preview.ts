@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { headerRowMax, type Layout, type Role } from './table-layout.ts';
-import { words } from './table-preview-words.ts';
+import { words } from './table-preview-strings.ts';
 import type { Question, TablePreview } from './table-reader.ts';
 import { fullTitle } from './dates/local-dates.ts';
 

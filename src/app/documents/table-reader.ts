@@ -3,8 +3,8 @@ import { cardValues, mapCardValues } from '../../workspace/model/card-values.ts'
 import type { List } from './list.ts';
 import { guessLayout, isEvident, type Layout, type Role, type Rows } from './table-layout.ts';
 import type { ParsedRows } from './table-rows.ts';
-import { listWords } from './list-words.ts';
-import { fieldWords } from './field-words.ts';
+import { listWords } from './list-strings.ts';
+import { fieldWords } from './field-strings.ts';
 import { listOfRows } from './table-list.ts';
 
 /** Something that the cells leave open. */

@@ -6,7 +6,7 @@ import type { ListKind } from '../../base/document-kinds.ts';
 import type { ListItem } from './list.ts';
 import type {} from '../status/remark-controller.ts';
 import { tell } from '../../ui/tell.ts';
-import { words } from './editing-words.ts';
+import { words } from './editing-strings.ts';
 
 const load = () => import('./pasted-list.ts');
 type Lists = Awaited<ReturnType<typeof load>>;

@@ -5,7 +5,7 @@ import { addCard, beginBoard, readBoard } from '../../workspace/model/board.ts';
 import { beginPoll, setSeveral, addAnswer } from '../../workspace/model/poll.ts';
 import { spanText, viewerZone } from '../../base/time-span.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
-import { words } from './template-words.ts';
+import { words } from './template-strings.ts';
 import { dateOf } from '../../ui/format.ts';
 
 export interface Template {

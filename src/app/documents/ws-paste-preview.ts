@@ -6,7 +6,7 @@ import type { Layout } from './table-layout.ts';
 import type { TablePreview } from './table-reader.ts';
 import { tablePreview } from './table-preview.ts';
 import { styles } from './import-panel.styles.ts';
-import { words } from './table-preview-words.ts';
+import { words } from './table-preview-strings.ts';
 
 @customElement('ws-paste-preview')
 class WsPastePreview extends LitElement {

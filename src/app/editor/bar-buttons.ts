@@ -15,7 +15,7 @@ import { revert } from './preview/cell-editor.ts';
 import { caretCell } from './preview/tables.ts';
 import { insertMenu, styleMenu } from './slash-menu.ts';
 import { columnMenu, rowMenu } from './table-menu.ts';
-import { barWords, labels, type ActionId } from './words.ts';
+import { barWords, labels, type ActionId } from './strings.ts';
 
 const withKey = (name: string, keys: string): string =>
   `${name} (${keyNames(keys)

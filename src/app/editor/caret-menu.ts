@@ -9,7 +9,7 @@ import { EditorView, ViewPlugin, keymap, type Command, type ViewUpdate } from '@
 import { render, type TemplateResult } from 'lit';
 import { cellKeys, focusCaret } from './preview/cell-editor.ts';
 import { caretCell } from './preview/tables.ts';
-import type { ActionId } from './words.ts';
+import type { ActionId } from './strings.ts';
 
 export interface Choice {
   /** Absent for a person or a document. */

@@ -5,7 +5,7 @@
  */
 import { Facet, StateEffect, type Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView } from '@codemirror/view';
-import type { PictureTaker } from '../images/shelved.ts';
+import type { PictureTaker } from '../images/store-picture.ts';
 import { afterOpening, load as chunks } from '../chunks.ts';
 
 const isLoaded = Facet.define<true, boolean>({ combine: values => values.length > 0 });

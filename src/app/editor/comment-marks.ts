@@ -27,7 +27,7 @@ import type { PageSession, ValuesSession } from '../session/document-session.ts'
 import { showHeld } from '../../space/codemirror/binding.ts';
 import { shownStretch } from '../../space/codemirror/held-changes.ts';
 import { cellMarks } from './preview/cell-marks.ts';
-import { placeOfThread } from '../comments/thread-place.ts';
+import { placeOfThread } from '../comments/thread-position.ts';
 
 export type Commenting =
   /**

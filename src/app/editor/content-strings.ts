@@ -1,4 +1,4 @@
-/** What the editor draws within a page. The menus load later, with words.ts. */
+/** What the editor draws within a page. The menus load later, with strings.ts. */
 import { t } from '../../ui/messages.ts';
 
 export const contentWords = {

@@ -14,7 +14,7 @@ import { wordsFrom } from './block-marks.ts';
 import { boundTo, showFrom, showHeld } from '../../space/codemirror/binding.ts';
 import { attaching } from './attaching.ts';
 import { restingCaret } from './caret.ts';
-import { caretPlace } from './caret-place.ts';
+import { caretPlace } from './caret-position.ts';
 import { commentMarks, reading, type Commenting } from './comment-marks.ts';
 import { freshText, markedPage } from './fresh-text.ts';
 import { heldOf, pagePlace, shownPlace } from '../../space/codemirror/held-changes.ts';

@@ -10,7 +10,7 @@ import type { Stretch } from '../../space/codemirror/composition.ts';
 import { completeEdit } from './markup/complete-edit.ts';
 import { isComplete } from './markup/filter.ts';
 import { setTyping, typing } from './markup/typing-state.ts';
-import { wordsIn } from './markup/words-in.ts';
+import { wordsIn } from './markup/text-in.ts';
 import { letGo } from './preview/touch.ts';
 
 const kinds = {

@@ -18,13 +18,13 @@ import {
 import type { Stretch } from '../../space/codemirror/composition.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { wholeListOf } from '../../ui/format.ts';
-import { quoted } from '../../ui/quote-words.ts';
+import { quoted } from '../../ui/quote-strings.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
 import { isReplaceable, matchesIn, replacing, type Match, type Query } from './matches.ts';
 import { focusCaret } from './preview/cell-editor.ts';
 import { cellMarks } from './preview/cell-marks.ts';
 import { shownIn } from './shown.ts';
-import { findWords } from './words.ts';
+import { findWords } from './strings.ts';
 
 /** Nobody counts further, and counting takes time on a long page. */
 const countMax = 1000;

@@ -4,7 +4,7 @@ import { EditorView, ViewPlugin } from '@codemirror/view';
 import { toggleMenu } from './caret-menu.ts';
 import { insertMenu } from './slash-menu.ts';
 import { side } from './theme.ts';
-import { barWords } from './words.ts';
+import { barWords } from './strings.ts';
 
 const plugin = ViewPlugin.define(view => {
   const button = document.createElement('button');

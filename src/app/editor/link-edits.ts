@@ -7,7 +7,7 @@ import type { Stretch } from '../../space/codemirror/composition.ts';
 import { wordsFrom } from './block-marks.ts';
 import { completeEdit, nodeAround } from './markup/complete-edit.ts';
 import { isComplete } from './markup/filter.ts';
-import { wordsIn } from './markup/words-in.ts';
+import { wordsIn } from './markup/text-in.ts';
 
 /** The link around the selection. */
 export function linkAt({ state }: Pick<EditorView, 'state'>): SyntaxNode | undefined {

@@ -7,7 +7,7 @@ import { safeHref } from '../../workspace/export/safe-href.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
 import { linkAt, linkTo, linkWords } from './link-edits.ts';
 import { addressAround } from './links.ts';
-import { linkFormWords } from './words.ts';
+import { linkFormWords } from './strings.ts';
 
 export const linkFormAsked = StateEffect.define();
 export const askForLink = (view: EditorView): void => view.dispatch({ effects: linkFormAsked.of(null) });

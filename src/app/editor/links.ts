@@ -7,7 +7,7 @@ import { Facet, type EditorState } from '@codemirror/state';
 import { EditorView, type Command } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import type { DocumentId } from '../../base/ids.ts';
-import { imageIdOf } from '../images/image-shelf.ts';
+import { imageIdOf } from '../images/image-store.ts';
 import { safeHref } from '../../workspace/export/safe-href.ts';
 import { definitionsOf, targetOf } from '../../workspace/text/syntax/link-targets.ts';
 

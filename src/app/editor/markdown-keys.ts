@@ -14,7 +14,7 @@ import { linkKeys } from './links.ts';
 import { nested } from './list-nesting.ts';
 import { besideCell } from './table-cells.ts';
 import { taskKeys } from './tasks.ts';
-import { contentWords } from './content-words.ts';
+import { contentWords } from './content-strings.ts';
 
 /**
  * The block of one of these kinds around `at`. `side`: which block to take if one ends and another

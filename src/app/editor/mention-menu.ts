@@ -3,7 +3,7 @@ import type { Extension } from '@codemirror/state';
 import { escapeWords } from '../../space/pages/escape.ts';
 import type { MentionChoice } from '../people/mention-choices.ts';
 import { menuSource } from './caret-menu.ts';
-import { barWords } from './words.ts';
+import { barWords } from './strings.ts';
 
 export const mentionMenu = (people: (typed: string) => readonly MentionChoice[]): Extension =>
   menuSource.of({

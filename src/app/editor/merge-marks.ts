@@ -7,7 +7,7 @@ import { StateEffect, StateField, type Extension, type Range } from '@codemirror
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
 import { hueClass } from '../../base/hue-class.ts';
 import { shownStretch } from '../../space/codemirror/held-changes.ts';
-import { contentWords } from './content-words.ts';
+import { contentWords } from './content-strings.ts';
 
 const tintedForMs = 10_000;
 

@@ -8,10 +8,10 @@ import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemir
 import { containsWords } from '../../base/text-match.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { escapeWords } from '../../space/pages/escape.ts';
-import { addressOf } from '../images/image-shelf.ts';
+import { addressOf } from '../images/image-store.ts';
 import { menuSource, type Choice } from './caret-menu.ts';
 import { side } from './theme.ts';
-import { contentWords } from './content-words.ts';
+import { contentWords } from './content-strings.ts';
 
 export interface LinkedDocument {
   readonly documentId: DocumentId;

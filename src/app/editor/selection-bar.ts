@@ -9,7 +9,7 @@ import { linkAt } from './link-edits.ts';
 import { linkForm, linkFormAsked } from './link-form.ts';
 import { focusCaret } from './preview/cell-editor.ts';
 import { caretCell, elementOfCell } from './preview/tables.ts';
-import { barWords } from './words.ts';
+import { barWords } from './strings.ts';
 
 const touchScreen = matchMedia('(pointer: coarse)');
 

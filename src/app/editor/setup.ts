@@ -11,7 +11,7 @@ import { caret } from './caret.ts';
 import { links } from './links.ts';
 import { markdown } from './markdown.ts';
 import { theme } from './theme.ts';
-import { contentWords } from './content-words.ts';
+import { contentWords } from './content-strings.ts';
 
 const loneSurrogate = /[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g;
 const replacementCharacter = '\ufffd';

@@ -10,7 +10,7 @@ import { isListStyle, lineMarks, setLineStyle, type LineStyle } from './line-sty
 import { askForLink } from './link-form.ts';
 import { nodeAround } from './markup/complete-edit.ts';
 import { insertTable } from './table-edits.ts';
-import { labels, synonyms } from './words.ts';
+import { labels, synonyms } from './strings.ts';
 import { marksOf } from '../../workspace/text/line-marks.ts';
 
 type BlockId = keyof typeof synonyms;

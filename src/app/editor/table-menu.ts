@@ -15,7 +15,7 @@ import {
   moveRow,
   type TableEdit,
 } from './table-edits.ts';
-import { labels, type ActionId } from './words.ts';
+import { labels, type ActionId } from './strings.ts';
 
 type Edits = (isMirrored: boolean) => Readonly<Partial<Record<ActionId, TableEdit>>>;
 

@@ -6,7 +6,7 @@
 import { WidgetType, type Command, type EditorView } from '@codemirror/view';
 import { shownInline } from '../../workspace/text/shown-text.ts';
 import { isBox, marksOf } from '../../workspace/text/line-marks.ts';
-import { contentWords } from './content-words.ts';
+import { contentWords } from './content-strings.ts';
 
 class Box extends WidgetType {
   readonly checked: boolean;

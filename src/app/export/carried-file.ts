@@ -5,13 +5,13 @@
  */
 import { decodeLinkFragment, spaceKeysOf } from '../../base/space-keys.ts';
 import { fromHex, toHex } from '../../base/bytes.ts';
-import { isSealedWith } from '../../space/backup/sealed-backup.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { isSealedWith } from '../../space/backup/encrypted-backup.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { linkOf } from '../session/page-servers.ts';
 import type { CarriedFile, TakenFile } from '../session/storage-session.ts';
 import { carriedKey } from './carried-key.ts';
 import { takeFile, type SpaceFiles } from './space-files.ts';
-import { decodeBackupWithLocks } from '../../space/backup/backup-with-locks.ts';
+import { decodeBackupWithLocks } from '../../space/backup/backup-with-access.ts';
 
 const cacheName = 'peerloom-carried';
 const address = '/carried.peerloom';

@@ -10,7 +10,7 @@ import type { Content } from '../documents/kind.ts';
 import type { Table } from '../../workspace/export/tables.ts';
 import { manifestName, manifestOf } from '../documents/manifest.ts';
 import { fileNameOf } from '../documents/markdown-files.ts';
-import { ImageShelf, type ShelvedImage } from '../images/image-shelf.ts';
+import { ImageShelf, type ShelvedImage } from '../images/image-store.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { dataUrlOf, htmlFile } from '../page/as-html.ts';
 import { pathsOf, relativePath, type ExportPaths } from './export-paths.ts';

@@ -14,7 +14,7 @@ import { afterEach, expect, test } from 'vitest';
 import '../../ui/tokens.css';
 import { openEditor } from '../editor/editor.ts';
 import { preview } from '../editor/preview/preview.ts';
-import { ImageShelf } from '../images/image-shelf.ts';
+import { ImageShelf } from '../images/image-store.ts';
 import { eventually } from '../testing/eventually.ts';
 import { PlainPage } from '../testing/plain-page.ts';
 import { PlainSession, PlainValues } from '../testing/plain-session.ts';

@@ -6,7 +6,7 @@
  * without waiting for anything.
  */
 import type { Content, PagesBy } from '../documents/kind.ts';
-import { ImageShelf } from '../images/image-shelf.ts';
+import { ImageShelf } from '../images/image-store.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { fragmentOf } from '../page/as-html.ts';

@@ -6,7 +6,7 @@ import type { OpId } from '../../crdt/context.ts';
 import { addDocument, readCatalogue } from '../../workspace/model/catalogue.ts';
 import { addFolder, moveInto, rowsOf } from '../../workspace/model/folders.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
-import { Delivery } from '../intake/delivery.ts';
+import { Delivery } from '../import/delivery.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { exportSpace } from './exports.ts';
 

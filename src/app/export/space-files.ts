@@ -4,14 +4,14 @@
  */
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import { sealLog } from '../../space/backup/copy-log.ts';
-import { openBackup, sealBackup } from '../../space/backup/sealed-backup.ts';
-import { locksIn, takeBackup, type Backup } from '../../space/backup/take-backup.ts';
+import { openBackup, sealBackup } from '../../space/backup/encrypted-backup.ts';
+import { locksIn, takeBackup, type Backup } from '../../space/backup/ingest-backup.ts';
 import type { Effect } from '../../replica/effects.ts';
 import type { Replica } from '../../replica/replica.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import type { SpaceShelf } from '../session/shelf-session.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import type { SpaceShelf } from '../session/space-list-session.ts';
 import type { SealedCopy, TakenFile, OnProgress } from '../session/storage-session.ts';
-import type { Locks } from '../../space/locks/locks.ts';
+import type { Locks } from '../../space/access/api.ts';
 import { until, type Watched } from '../../space/until.ts';
 import { fromBase64Url, toHex } from '../../base/bytes.ts';
 import type { DeviceId } from '../../base/ids.ts';
@@ -19,7 +19,7 @@ import {
   encodePointers,
   decodeBackupWithLocks,
   encodeBackupWithLocks,
-} from '../../space/backup/backup-with-locks.ts';
+} from '../../space/backup/backup-with-access.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
 const patienceMs = 5000;

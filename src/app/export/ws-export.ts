@@ -11,7 +11,7 @@ import { saveFile } from '../../ui/save-file.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-export.styles.ts';
 import { showModal } from '../../ui/back.ts';
 

@@ -3,26 +3,26 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { DeviceId } from '../../base/ids.ts';
 import { isNumberedName } from '../../base/stored-names.ts';
-import { guestLimits } from '../../guests/limits.ts';
-import { invitationOf, readGuestLinks, type GuestLink } from '../../guests/members/links.ts';
-import { isWithdrawn, readGuests, type Guest } from '../../guests/members/records.ts';
+import { guestLimits } from '../../services/guest-links/limits.ts';
+import { invitationOf, readGuestLinks, type GuestLink } from '../../services/guest-links/links.ts';
+import { isWithdrawn, readGuests, type Guest } from '../../services/guest-links/records.ts';
 import type { GuestService, LinkRefusal } from '../../guests/members/service.ts';
 import { ask } from '../../ui/ask.ts';
 import { whenOf } from '../../ui/format.ts';
 import { pageLanguage } from '../../ui/language.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
-import { hasRequests, wordsFor } from '../documents/guest-words.ts';
+import { hasRequests, wordsFor } from '../documents/guest-strings.ts';
 import '../news/ws-notify-switch.ts';
 import { hasCode } from '../people/has-code.ts';
 import { appRoot } from '../session/app-root.ts';
-import { frameWords } from '../session/frame-words.ts';
+import { frameWords } from '../session/frame-strings.ts';
 import { forOthers, isLocalOnly } from '../session/public-root.ts';
 import { settingsHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { limitNotes } from './limit-notes.ts';
 import { copyPage, isOutdated } from './page-copy.ts';
 import { sharedNamesNote } from './shared-names.ts';
-import { statusWords, words } from './words.ts';
+import { statusWords, words } from './strings.ts';
 
 /** What the panel needs of the dialog that draws it. */
 export interface PanelHost {

@@ -2,7 +2,7 @@
 import { serveGuests } from '../../guests/members/serve.ts';
 import { ask } from '../../ui/ask.ts';
 import { guardClosing } from '../../ui/close-guards.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import './ws-guest-bar.ts';
 
 export { GuestLinkPanel } from './guest-link-panel.ts';

@@ -1,12 +1,12 @@
 /** What an organiser reads about the limits that a link's document has reached (GUEST13). */
-import type { GuestLink } from '../../guests/members/links.ts';
-import { hasRoom } from '../../guests/members/records.ts';
+import type { GuestLink } from '../../services/guest-links/links.ts';
+import { hasRoom } from '../../services/guest-links/records.ts';
 import type { GuestService } from '../../guests/members/service.ts';
-import type { PollContent, SheetContent } from '../../guests/view.ts';
+import type { PollContent, SheetContent } from '../../services/guest-links/view.ts';
 import { formatDate } from '../../ui/format.ts';
 import { wholeDay } from '../../ui/wall-dates.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 function reachNote({ reach, items }: PollContent | SheetContent): string | undefined {
   if (reach === undefined) return undefined;

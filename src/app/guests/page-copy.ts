@@ -1,9 +1,9 @@
 /** A page for guests: its reading view as data, without pictures and without the addresses of files and other documents. */
 import type { DocumentId } from '../../base/ids.ts';
-import { hashOf } from '../../guests/keys.ts';
-import type { GuestLink } from '../../guests/members/links.ts';
+import { hashOf } from '../../services/guest-links/keys.ts';
+import type { GuestLink } from '../../services/guest-links/links.ts';
 import { pageCopyOf, type PageCopy } from '../../guests/members/views.ts';
-import type { PageNode } from '../../guests/view.ts';
+import type { PageNode } from '../../services/guest-links/view.ts';
 import { safeHref } from '../../workspace/export/safe-href.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';

@@ -5,18 +5,24 @@
 import { expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
 import { GuestClient } from '../../guests/client.ts';
-import { viewTokenOf } from '../../guests/keys.ts';
+import { viewTokenOf } from '../../services/guest-links/keys.ts';
 import { startingLanguage } from '../../guests/page/language.ts';
 import { GuestScreen } from '../../guests/page/screen.ts';
-import { words as pageWords } from '../../guests/page/words.ts';
-import { idOf, signPut, type Host } from '../../guests/parts.ts';
-import { endingOf, receiptKeyOf, sealView } from '../../guests/view.ts';
-import type { PollContent, Receipt, ReceivedRequest, SheetContent, View } from '../../guests/view.ts';
-import type { Put } from '../../mailbox/messages.ts';
-import type { MailboxFailure } from '../../mailbox/ports.ts';
-import { hashCurves } from '../../sim/locks/curves.ts';
+import { words as pageWords } from '../../guests/page/strings.ts';
+import { idOf, signPut, type Host } from '../../services/guest-links/parts.ts';
+import { endingOf, receiptKeyOf, sealView } from '../../services/guest-links/view.ts';
+import type {
+  PollContent,
+  Receipt,
+  ReceivedRequest,
+  SheetContent,
+  View,
+} from '../../services/guest-links/view.ts';
+import type { Put } from '../../services/mailbox/messages.ts';
+import type { MailboxFailure } from '../../services/mailbox/ports.ts';
+import { hashCurves } from '../../sim/access/curves.ts';
 import { aesGcm } from '../../space/web/aes-gcm.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 
 const en = pageWords();
 const tools = {

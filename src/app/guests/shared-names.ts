@@ -1,8 +1,8 @@
 import type { DocumentId } from '../../base/ids.ts';
-import { readGuests, sharedNames } from '../../guests/members/records.ts';
+import { readGuests, sharedNames } from '../../services/guest-links/records.ts';
 import { directoryOf } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** Empty if every guest's name is their own. */
 export function sharedNamesNote(session: SpaceSession, documentId: DocumentId): string {

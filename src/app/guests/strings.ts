@@ -1,12 +1,12 @@
 /** What organisers read about guest links. */
-import { guestLimits } from '../../guests/limits.ts';
+import { guestLimits } from '../../services/guest-links/limits.ts';
 import type { LinkRefusal, LinkStatus } from '../../guests/members/service.ts';
 import { listOf, numberOf } from '../../ui/format.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
-import { wordsFor } from '../documents/guest-words.ts';
+import { wordsFor } from '../documents/guest-strings.ts';
 import { t } from '../../ui/messages.ts';
-import { nameWords } from '../../ui/name-words.ts';
-import { quoted } from '../../ui/quote-words.ts';
+import { nameWords } from '../../ui/name-strings.ts';
+import { quoted } from '../../ui/quote-strings.ts';
 
 const statuses: Partial<Record<LinkStatus | LinkRefusal, string>> = {
   published: t('guestLink.statuses.published', 'Guests see the latest version.'),

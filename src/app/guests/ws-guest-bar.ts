@@ -9,7 +9,7 @@ import { guestLinkWords, openGuestLink } from '../documents/guest-links.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { limitNotes } from './limit-notes.ts';
 import { isOutdated } from './page-copy.ts';
-import { statusWords, words } from './words.ts';
+import { statusWords, words } from './strings.ts';
 import { sharedNamesNote } from './shared-names.ts';
 
 @customElement('ws-guest-bar')

@@ -10,9 +10,9 @@ import { shownPictures } from '../editor/preview/images.ts';
 import type { TableOrder } from '../../space/tables/order.ts';
 import { ordersField } from '../editor/preview/tables.ts';
 import { theme } from '../editor/theme.ts';
-import type { ImageShelf } from '../images/image-shelf.ts';
-import type { PastPiece } from './stretches.ts';
-import { words } from './words.ts';
+import type { ImageShelf } from '../images/image-store.ts';
+import type { PastPiece } from './periods.ts';
+import { words } from './strings.ts';
 
 /** Of a longer text only the beginning is shown: it was there, and is gone. */
 const removedMax = 200;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { countsOf, piecesOf, stretchesOf } from './stretches.ts';
+import { countsOf, piecesOf, stretchesOf } from './periods.ts';
 import { pauseMs } from './written.ts';
 import { applyChanges } from '../testing/plain-page.ts';
 import { replica } from '../testing/plain-status.ts';

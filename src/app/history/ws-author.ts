@@ -8,9 +8,9 @@ import { customElement, property } from 'lit/decorators.js';
 import { hueClass } from '../../base/hue-class.ts';
 import type { PastMoment } from '../session/document-session.ts';
 import { base, hues } from '../../ui/base.styles.ts';
-import { onDevices } from '../../ui/pill-words.ts';
+import { onDevices } from '../../ui/pill-strings.ts';
 import { whenOf } from '../../ui/format.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-author.styles.ts';
 
 @customElement('ws-author')

@@ -6,16 +6,16 @@ import { LitElement, html, nothing, type PropertyValues, type TemplateResult } f
 import { customElement, property, state } from 'lit/decorators.js';
 import type { EditorView } from '@codemirror/view';
 import { hueClass } from '../../base/hue-class.ts';
-import { ImageShelf } from '../images/image-shelf.ts';
+import { ImageShelf } from '../images/image-store.ts';
 import type { PageHistory } from '../session/document-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { pastView } from './past-view.ts';
-import { piecesOf, stretchesOf, type PastPiece } from './stretches.ts';
+import { piecesOf, stretchesOf, type PastPiece } from './periods.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { Past } from './named-versions.ts';
 import { whenOf } from '../../ui/format.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-past.styles.ts';
 
 @customElement('ws-past')

@@ -6,7 +6,7 @@
 import { toHex } from '../../base/bytes.ts';
 import { isId, type DocumentId } from '../../base/ids.ts';
 import { imageBytesMax, imageEdgeMax, imagesAwaitedMax } from '../../base/limits.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { imageInfo, type ImageInfo } from './image-info.ts';
 

@@ -1,8 +1,8 @@
 /** Takes a picture's file into the space, in the form that pages hold, and says what went wrong. */
 import { assertNever } from '../../base/assert.ts';
-import type { ImageShelf } from './image-shelf.ts';
+import type { ImageShelf } from './image-store.ts';
 import { shrink, type Shrunk } from './shrink.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 export interface PictureTaker {
   readonly shelf: ImageShelf;

@@ -17,8 +17,8 @@ import { readerFor } from '../documents/table-readers.ts';
 import { keyOf, titleLengthMax } from '../../base/values.ts';
 import type { DocumentKind, ListKind } from '../../base/document-kinds.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
-import { ImageShelf } from '../images/image-shelf.ts';
-import { linesOf } from '../images/shelved.ts';
+import { ImageShelf } from '../images/image-store.ts';
+import { linesOf } from '../images/store-picture.ts';
 import { shrink } from '../images/shrink.ts';
 import { FileFailure } from '../../space/files/failure.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
@@ -37,13 +37,13 @@ import type {
   PictureInText,
   Reading,
 } from '../documents/incoming.ts';
-import workerUrl from './intake.worker.ts?worker&url';
+import workerUrl from './import.worker.ts?worker&url';
 import type { FromWorker, ToWorker } from './messages.ts';
 import { pageTitle } from './page-title.ts';
 import { tablePage } from '../documents/table-page.ts';
 import { pageLengthMax } from '../documents/markdown-files.ts';
-import { labels } from './label-words.ts';
-import { listWords } from '../documents/list-words.ts';
+import { labels } from './label-strings.ts';
+import { listWords } from '../documents/list-strings.ts';
 
 /** An open document that takes lists. */
 export interface OpenList {

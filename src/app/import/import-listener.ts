@@ -2,7 +2,7 @@
 import type { LitElement } from 'lit';
 import { load } from '../chunks.ts';
 import { tell } from '../../ui/tell.ts';
-import { frameWords } from '../session/frame-words.ts';
+import { frameWords } from '../session/frame-strings.ts';
 
 export function listenForFiles(space: LitElement): void {
   space.addEventListener('files-brought', ({ detail }) => {

@@ -2,7 +2,7 @@
 import type { FromFile } from '../clipboard/formatted.ts';
 import type { Brought, IncomingDocument, IncomingFolder, LeftOut, Reason } from '../documents/incoming.ts';
 import type { Reading } from '../documents/incoming.ts';
-import type { Labels } from './label-words.ts';
+import type { Labels } from './label-strings.ts';
 
 export type ToWorker =
   | {

@@ -4,7 +4,7 @@ import { markdownOfFile } from '../clipboard/formatted.ts';
 import { pageLengthMax } from '../documents/markdown-files.ts';
 import { brought, greyDot, notionExport, obsidianVault, redDotData } from './exports-of-others.testing.ts';
 import type { Brought, IncomingDocument } from '../documents/incoming.ts';
-import { labels } from './label-words.ts';
+import { labels } from './label-strings.ts';
 import { Parcel, type ParcelOptions } from './parcel.ts';
 
 async function opened(files: readonly Brought[], options: Partial<ParcelOptions> = {}) {

@@ -12,7 +12,7 @@ import { headerRowMax } from '../documents/table-layout.ts';
 import type { ParsedRows } from '../documents/table-rows.ts';
 import { textBytesMax, type Contents, type Readable } from './contents.ts';
 import { isKanban, readKanban } from './formats/kanban.ts';
-import type { Labels } from './label-words.ts';
+import type { Labels } from './label-strings.ts';
 import { isTrello, readTrello } from './formats/trello.ts';
 import { Refusal, bytesOf, loaded } from './member.ts';
 import { kindOfContent } from './signatures.ts';

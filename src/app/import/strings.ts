@@ -5,7 +5,7 @@ import type { Outcome } from './delivery.ts';
 import type { Flaw, NamedPart, Reason, SkippedPart } from '../documents/incoming.ts';
 import { t } from '../../ui/messages.ts';
 import { examples } from '../documents/examples.ts';
-import { itemsAdded } from '../documents/import-words.ts';
+import { itemsAdded } from '../documents/import-strings.ts';
 
 export const words = {
   label: t('intake.label', 'Files'),

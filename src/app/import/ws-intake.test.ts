@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { newDocumentId } from '../../base/ids.ts';
-import { readBookings } from '../../bookings/booking-sheet.ts';
+import { readBookings } from '../../services/bookings/booking-sheet.ts';
 import { addDocument, readCatalogue } from '../../workspace/model/catalogue.ts';
 import { readBoard } from '../../workspace/model/board.ts';
 import { readPoll } from '../../workspace/model/poll.ts';

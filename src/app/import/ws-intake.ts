@@ -6,7 +6,7 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { assertNever } from '../../base/assert.ts';
 import { isListKind } from '../../base/document-kinds.ts';
-import { takenSentence } from '../settings/words.ts';
+import { takenSentence } from '../settings/strings.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
@@ -25,12 +25,12 @@ import { kindOfFile } from './file-kinds.ts';
 import { extensionOf } from '../documents/file-names.ts';
 import { filesIn } from './folders.ts';
 import type { Brought, LeftOut, Reason } from '../documents/incoming.ts';
-import { flawSentence, outcomeSentence, reasons, words } from './words.ts';
+import { flawSentence, outcomeSentence, reasons, words } from './strings.ts';
 import type { Layout } from '../documents/table-layout.ts';
 import type { TablePreview } from '../documents/table-reader.ts';
 import { tablePreview } from '../documents/table-preview.ts';
 import { styles } from '../documents/import-panel.styles.ts';
-import { importedFrom } from '../documents/import-words.ts';
+import { importedFrom } from '../documents/import-strings.ts';
 
 /** The list of documents has the rest. */
 const linesMax = 200;

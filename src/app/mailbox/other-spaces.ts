@@ -4,7 +4,7 @@
  */
 import { fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import { inboxTokensOf, serveUnattended } from '../../guests/members/unattended.ts';
-import { mailboxKeysOf } from '../../mailbox/keys.ts';
+import { mailboxKeysOf } from '../../services/mailbox/keys.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Network } from '../../space/runtime/platform.ts';
 import { RenewableMesh } from '../../space/runtime/renewable-mesh.ts';
@@ -17,13 +17,13 @@ import { requestOf } from '../../space/web/mailbox-http.ts';
 import { webSystem } from '../../space/web/system.ts';
 import { ProfileStore, type SpaceRecord } from '../../storage/indexeddb/profile-store.ts';
 import { isEmpty } from '../../storage/store.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { load } from '../chunks.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { markNews } from '../session/space-news.ts';
 import { setVisitMark, visitMarkOf } from './visit-marks.ts';
 import { openUnseen } from './unseen-space.ts';
-import { HostClient } from '../../mailbox/host-client.ts';
+import { HostClient } from '../../services/mailbox/host-client.ts';
 import { run } from '../../space/mailbox/ports.ts';
 import type { Jobs } from '../../space/runtime/jobs.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';

@@ -2,7 +2,7 @@
 import type { SyncStatus } from '../../replica/status.ts';
 import type { FileLeftOut, MailboxFailure, MailboxStatus } from '../../space/mailbox/mailbox.ts';
 import { promisesOf } from '../../space/mailbox/promises.ts';
-import { type PillWords, type Tone } from '../../ui/pill-words.ts';
+import { type PillWords, type Tone } from '../../ui/pill-strings.ts';
 import { listOf } from '../../ui/format.ts';
 import { t } from '../../ui/messages.ts';
 

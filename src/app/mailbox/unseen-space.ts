@@ -1,8 +1,8 @@
 /** Opens a space of this device that no screen shows. */
 import type { Network } from '../../space/runtime/platform.ts';
 import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { Courier } from '../../space/tab/courier.ts';
-import workerUrl from '../../space/tab/courier.worker.ts?worker&url';
+import { Courier } from '../../space/tab/commit-worker-client.ts';
+import workerUrl from '../../space/tab/commit.worker.ts?worker&url';
 import { openTabPlatform, type TabStorage } from '../../space/tab/tab-platform.ts';
 import { publicKeysOf } from '../../storage/indexeddb/device-keys.ts';
 import { scriptUrl } from '../../ui/trusted.ts';

@@ -11,7 +11,7 @@ import type { WsSwitch } from '../../ui/ws-switch.ts';
 import type { DeviceView } from '../session/devices.ts';
 import type { MailboxSession } from '../session/mailbox-session.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import { mailboxWords, words, type MailboxWords } from './words.ts';
+import { mailboxWords, words, type MailboxWords } from './strings.ts';
 import { wholeListOf } from '../../ui/format.ts';
 import { errorDetails } from '../status/error-details.ts';
 

@@ -10,7 +10,7 @@ import { replaceText } from '../editor/replacements.ts';
 import { drawnVersions } from '../editor/shown.ts';
 import { versionTexts, type Conflict } from './conflicts.ts';
 import { inlineOf } from './formatted.ts';
-import { conflictWords } from './conflict-words.ts';
+import { conflictWords } from './conflict-strings.ts';
 
 type Mark = Conflict & { readonly open: () => void };
 

@@ -8,7 +8,7 @@ import type { ReviewEntry } from '../../workspace/model/review.ts';
 import type { Editing } from '../documents/editing.ts';
 import { storedTitle } from '../documents/stored-title.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 function parsed(text: string): readonly Value[] {
   try {

@@ -3,7 +3,7 @@
  * whose text stays and whose goes.
  */
 import { nameOf } from '../../ui/names.ts';
-import { words, type Thing } from './act-words.ts';
+import { words, type Thing } from './act-strings.ts';
 import { stands, type MergePlace, type MergeSide, type PageNow, type SideEdit } from './merges.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 

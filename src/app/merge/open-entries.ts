@@ -3,7 +3,7 @@ import { assertNever } from '../../base/assert.ts';
 import { cleanTitle } from '../../base/values.ts';
 import { Note } from '../../workspace/model/notes.ts';
 import { storedTitle } from '../documents/stored-title.ts';
-import { joinDisplaced } from '../tables/displaced-words.ts';
+import { joinDisplaced } from '../tables/displaced-text.ts';
 import { readReview, targetKey, type ReviewEntry } from '../../workspace/model/review.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isPartOf } from '../../workspace/model/is-part-of.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
-import { ImageShelf } from '../images/image-shelf.ts';
+import { ImageShelf } from '../images/image-store.ts';
 import { fragmentOf } from '../page/as-html.ts';
 import { twoDevices } from '../testing/two-devices.ts';
 import { keyOf } from '../../base/values.ts';

@@ -3,7 +3,7 @@ import type { PageSession } from '../session/document-session.ts';
 import { shownMarkdown, type ShownMarkdown } from '../../space/pages/shown-markdown.ts';
 import { openConflicts } from '../../space/pages/conflicts.ts';
 import { highlight, highlighted } from './highlight.ts';
-import { conflictWords } from './conflict-words.ts';
+import { conflictWords } from './conflict-strings.ts';
 import { prefixOf } from '../../workspace/text/line-marks.ts';
 
 export interface VersionedText extends ShownMarkdown {

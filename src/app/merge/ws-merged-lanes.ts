@@ -8,7 +8,7 @@ import type { Merge } from '../session/merge-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { clockOf } from '../../ui/format.ts';
 import { nameOf } from '../../ui/names.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** In units of the picture, which is 400 wide. */
 const beadWidth = 5;

@@ -35,7 +35,7 @@ import { base, hues } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { listOf, timeOf } from '../../ui/format.ts';
 import { apartWords, lanes } from './ws-merged-lanes.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-merged.styles.ts';
 import { closeOnBack } from '../../ui/back.ts';
 import type { DocumentsView } from '../documents/documents-controller.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bytesOf, copyWords, linkWords, meshSentence } from './network-words.ts';
+import { bytesOf, copyWords, linkWords, meshSentence } from './network-strings.ts';
 import { peer } from '../testing/plain-status.ts';
 
 test('a link is named by what stops it first: the tab, our cut, then what was heard', () => {

@@ -1,9 +1,9 @@
 /** What the network view says about a link and about a copy, and in which hue. Pure. */
 import { assertNever } from '../../base/assert.ts';
-import type { GroupStanding, GroupView } from '../../replica/group/view.ts';
+import type { GroupStanding, GroupView } from '../../replica/raft-group/view.ts';
 import type { PeerStatus } from '../../replica/status.ts';
 import type { Relayed } from '../session/network-session.ts';
-import type { Tone } from '../../ui/pill-words.ts';
+import type { Tone } from '../../ui/pill-strings.ts';
 import { numberOf, wholeDuration } from '../../ui/format.ts';
 import { t } from '../../ui/messages.ts';
 

@@ -6,8 +6,8 @@ import type { SyncStatus } from '../../replica/status.ts';
 import { appRoot } from '../session/app-root.ts';
 import { othersAmong, pageServers } from '../session/page-servers.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
-import type { Step } from './doctor-words.ts';
-import { serverSteps, type CheckedServer } from './server-words.ts';
+import type { Step } from './doctor-strings.ts';
+import { serverSteps, type CheckedServer } from './server-strings.ts';
 
 const timeoutMs = (): number => questionDeadlineMs(pageServers());
 

@@ -2,7 +2,7 @@
 import type { ServerFault } from '../../net/webrtc/server-check.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import { duration } from '../../ui/format.ts';
-import type { Step } from './doctor-words.ts';
+import type { Step } from './doctor-strings.ts';
 import { t } from '../../ui/messages.ts';
 
 export interface CheckedServer {

@@ -8,7 +8,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import { isTurnUrl } from '../../net/ice.ts';
 import { probeIce } from '../../net/webrtc/probe.ts';
 import { probeRelay, type RelayProbe } from '../../net/webrtc/relay/probe.ts';
-import { sayingFirst } from '../../net/webrtc/saying-first.ts';
+import { sayingFirst } from '../../net/webrtc/send-first.ts';
 import { questionDeadlineMs } from '../../net/webrtc/server-round-trips.ts';
 import { pageServers } from '../session/page-servers.ts';
 import {
@@ -21,7 +21,7 @@ import {
   stunStep,
   type Asked,
   type Step,
-} from './doctor-words.ts';
+} from './doctor-strings.ts';
 import { ServerChecks } from './server-checks.ts';
 import { icons } from '../../ui/all-icons.ts';
 import type { SpaceSession } from '../session/space-session.ts';

@@ -12,11 +12,11 @@ import type { NetworkSession } from '../session/network-session.ts';
 import { Following } from '../../ui/following.ts';
 import { hueClass } from '../../base/hue-class.ts';
 import { between, mapOf, placesOf, strokeOf, type PlacedPeer, type Point } from './mesh-layout.ts';
-import type { LinkState } from './network-words.ts';
+import type { LinkState } from './network-strings.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { initialsAmong } from '../../ui/names.ts';
 import { styles } from './ws-mesh.styles.ts';
-import { words } from './view-words.ts';
+import { words } from './view-strings.ts';
 
 export interface MeshNode {
   readonly id: string;

@@ -17,7 +17,7 @@ import type { Pane, Watched } from './panes/pane.ts';
 import * as all from './panes/panes.ts';
 import { styles } from './ws-network.styles.ts';
 import { wholeListOf } from '../../ui/format.ts';
-import { words } from './view-words.ts';
+import { words } from './view-strings.ts';
 
 const panes: readonly (readonly [string, Pane])[] = Object.entries<Pane>(all).sort(
   ([, a], [, b]) => a.place - b.place,

@@ -1,7 +1,7 @@
 /** Finds what concerns one person: in other people's batches, in texts, and in the group's answers. */
 import { isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
-import { readBookings } from '../../bookings/booking-sheet.ts';
-import { isPromoted } from '../../bookings/waiting-list.ts';
+import { readBookings } from '../../services/bookings/booking-sheet.ts';
+import { isPromoted } from '../../services/bookings/waiting-list.ts';
 import { pathOf, type EditEntry } from '../../crdt/document/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import { mentionsOf } from '../../ui/mentions.ts';
@@ -24,7 +24,7 @@ import { shownTitle } from '../documents/dates/local-dates.ts';
 import type { TreeOp } from '../../crdt/tree/messages.ts';
 import { treeKind } from '../../crdt/document/kinds.ts';
 import { pollTree } from '../../workspace/model/poll.ts';
-import { readGuests } from '../../guests/members/records.ts';
+import { readGuests } from '../../services/guest-links/records.ts';
 import { followMoves } from '../documents/board/moves.ts';
 import { describeShown } from '../documents/shown-fields.ts';
 

@@ -1,15 +1,15 @@
 /** News about guests on a sheet. An entry names requests, never people, so removing a guest leaves no name here. */
 import type { DocumentId } from '../../base/ids.ts';
-import { readBookings, type Bookable } from '../../bookings/booking-sheet.ts';
-import { nodeHashOf } from '../../guests/answer.ts';
+import { readBookings, type Bookable } from '../../services/bookings/booking-sheet.ts';
+import { nodeHashOf } from '../../services/guest-links/answer.ts';
 import { guestOf, isStored, wishNameOf } from '../../guests/members/guest-requests.ts';
 import { itemIdsOf } from '../../guests/members/items.ts';
-import { profileOf, readGuests } from '../../guests/members/records.ts';
+import { profileOf, readGuests } from '../../services/guest-links/records.ts';
 import { isPast } from '../../workspace/model/sheet.ts';
 import { shownTitle } from '../documents/dates/local-dates.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { NewsEntry } from './findings.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** What guests have done in answers that `known` lacks. It adds those answers to `known`. */
 export function guestBookingsIn(

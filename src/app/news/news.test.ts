@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { guestIdPrefix, type DeviceId, type DocumentId } from '../../base/ids.ts';
-import { addBookable, addWish, readBookings } from '../../bookings/booking-sheet.ts';
+import { addBookable, addWish, readBookings } from '../../services/bookings/booking-sheet.ts';
 import { reconcile } from '../../guests/members/intake.ts';
 import { itemOf } from '../../guests/members/items.ts';
-import { addGuestLink } from '../../guests/members/links.ts';
-import { markRemoved, storeAnswer } from '../../guests/members/records.ts';
+import { addGuestLink } from '../../services/guest-links/links.ts';
+import { markRemoved, storeAnswer } from '../../services/guest-links/records.ts';
 import { handleOf, mentionsOf } from '../../ui/mentions.ts';
 import { beginThread, reply } from '../comments/comments.ts';
 import { addCard, addColumn, assign, boardTree, readBoard } from '../../workspace/model/board.ts';

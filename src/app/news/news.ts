@@ -14,7 +14,7 @@ import { noteIdPrefix } from '../../workspace/model/note-ids.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { Finder, type NewsEntry } from './findings.ts';
 import { closeEntry } from '../../workspace/model/review.ts';
-import { readGuestLinks } from '../../guests/members/links.ts';
+import { readGuestLinks } from '../../services/guest-links/links.ts';
 import { guestBookingsIn, guestSentence, withChanges } from './guest-bookings.ts';
 
 type Batch = Parameters<typeof loggedEditsOf>[0][number];

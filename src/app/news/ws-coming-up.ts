@@ -9,7 +9,7 @@ import { contentOf } from '../documents/by-kind.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { Upcoming } from '../documents/kind.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-news.styles.ts';
 
 type Entry = Upcoming & { readonly document: ListedDocument };

@@ -2,15 +2,15 @@
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
-import { pushKeysOf } from '../../push/client.ts';
+import { pushKeysOf } from '../../services/push/client.ts';
 import { ignoreExpected } from '../../space/runtime/failures.ts';
 import { base } from '../../ui/base.styles.ts';
 import { formStyles } from '../../ui/form.styles.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { canNotify, notifies, setNotifying } from './notifications.ts';
 import { pushRefusal, setPushRefusal, wantsPush } from './push/refusal.ts';
-import { words as pushWords } from './push/words.ts';
-import { words } from './words.ts';
+import { words as pushWords } from './push/strings.ts';
+import { words } from './strings.ts';
 
 const styles = css`
   label.tick {

@@ -6,7 +6,7 @@
 import type { DocumentId } from '../../base/ids.ts';
 import { blocksOf } from './page-elements.ts';
 import { rightToLeft } from '../editor/right-to-left.ts';
-import type { ImageShelf, ShelvedImage } from '../images/image-shelf.ts';
+import type { ImageShelf, ShelvedImage } from '../images/image-store.ts';
 
 /** Longer than a book, and the browser lays it all out at once: such a text stays plain. */
 const textUnitsMax = 4 * 1024 * 1024;

@@ -3,7 +3,7 @@
  * link to it. It loads with the aids for writing.
  */
 import type { DocumentId } from '../../base/ids.ts';
-import { addressOf } from '../images/image-shelf.ts';
+import { addressOf } from '../images/image-store.ts';
 import type { PageSession } from '../session/document-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';

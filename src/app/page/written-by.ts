@@ -1,7 +1,7 @@
 /** The line under a page's title. */
 import type { PageSession } from '../session/document-session.ts';
 import { wholeListOf } from '../../ui/format.ts';
-import { pageWords } from './words.ts';
+import { pageWords } from './strings.ts';
 
 /** `Four people, 212 changes`. Empty if only one person has written: that needs no saying. */
 export function writtenBy(page: Pick<PageSession, 'written'>): string {

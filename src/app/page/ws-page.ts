@@ -14,7 +14,7 @@ import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { EditorView } from '@codemirror/view';
 import type { PageEditor } from '../editor/editor.ts';
-import type { ImageShelf } from '../images/image-shelf.ts';
+import type { ImageShelf } from '../images/image-store.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { PageNotes } from './page-notes.ts';
@@ -22,7 +22,7 @@ import { writtenBy } from './written-by.ts';
 import { styles } from './ws-page.styles.ts';
 import type { WsReading } from './ws-reading.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { pageWords } from './words.ts';
+import { pageWords } from './strings.ts';
 
 @customElement('ws-page')
 export class WsPage extends LitElement {

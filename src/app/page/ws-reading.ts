@@ -10,7 +10,7 @@ import { LitElement, html, nothing, type PropertyValues, type TemplateResult } f
 import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { fileElement } from '../attachments/entrance.ts';
-import { ImageShelf } from '../images/image-shelf.ts';
+import { ImageShelf } from '../images/image-store.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { readThreads } from '../comments/comments.ts';
@@ -20,12 +20,12 @@ import { blocksOf, type Block } from './page-elements.ts';
 import { hrefIn, linkedFrom, type Session } from './page-notes.ts';
 import { writtenBy } from './written-by.ts';
 import { styles } from './ws-reading.styles.ts';
-import { placeOfThread } from '../comments/thread-place.ts';
+import { placeOfThread } from '../comments/thread-position.ts';
 import { withVersions, type VersionedText } from '../merge/with-versions.ts';
 import { markTitleLine } from './title-line.ts';
 import { isBox } from '../../workspace/text/line-marks.ts';
-import { contentWords } from '../editor/content-words.ts';
-import { pageWords } from './words.ts';
+import { contentWords } from '../editor/content-strings.ts';
+import { pageWords } from './strings.ts';
 
 /** A pause in what others write. */
 const pauseMs = 1000;

@@ -1,7 +1,7 @@
 import type { DeviceId } from '../../base/ids.ts';
 import { Naming } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { kindName } from './kind-words.ts';
+import { kindName } from './kind-strings.ts';
 
 /** What screens call the person who uses a device; undefined where nobody has said. */
 export const nameOfDevice = (session: SpaceSession, deviceId: DeviceId): string | undefined =>

@@ -1,5 +1,5 @@
 /** Who only reads, as People sees it. Pure. */
-import type { LockState } from '../../space/locks/locks.ts';
+import type { LockState } from '../../space/access/api.ts';
 import type { DeviceView } from '../session/devices.ts';
 
 /** It was met under this key, and the lock does not list it. */

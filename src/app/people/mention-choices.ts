@@ -4,7 +4,7 @@ import { handleOf } from '../../ui/mentions.ts';
 import { nameOf } from '../../ui/names.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { directoryOf } from './directory.ts';
-import { words } from './mention-words.ts';
+import { words } from './mention-strings.ts';
 
 export interface MentionChoice {
   readonly label: string;

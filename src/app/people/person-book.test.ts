@@ -4,7 +4,7 @@ import { toHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';
 import type { Command, Version } from '../../consensus/machine/commands.ts';
 import { signEd25519 } from '../../net/webrtc/ed25519.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { PersonBook } from './person-book.ts';
 import { Document } from '../../crdt/document/document.ts';
 

@@ -1,8 +1,8 @@
 /** Persons for the screens. A separate chunk, loaded with the first statement about a person. */
 import type { DeviceId } from '../../base/ids.ts';
 import { PersonBook as Model } from '../../workspace/model/person-book.ts';
-import type { PersonSession } from '../session/group-session.ts';
-import { traceWords } from './release-words.ts';
+import type { PersonSession } from '../session/raft-group-session.ts';
+import { traceWords } from './release-strings.ts';
 
 /** Of one thing; all are kept. */
 const tracesShown = 4;

@@ -1,12 +1,12 @@
 /** The setting for who confirms bookings, as a sheet and the network view show it. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DeviceId } from '../../base/ids.ts';
-import type { ConfirmerChoice, Confirmers } from '../../bookings/who-confirms.ts';
+import type { ConfirmerChoice, Confirmers } from '../../services/bookings/who-confirms.ts';
 import { askFor } from '../../ui/ask.ts';
 import { directoryOf } from './directory.ts';
 import { adminsOf } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './confirmer-words.ts';
+import { words } from './confirmer-strings.ts';
 import { nameOf } from '../../ui/names.ts';
 import { wholeListOf } from '../../ui/format.ts';
 

@@ -3,7 +3,7 @@ import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { SpaceSession } from '../session/space-session.ts';
 import { peopleToMention, type MentionChoice } from './mention-choices.ts';
-import { frameWords } from '../session/frame-words.ts';
+import { frameWords } from '../session/frame-strings.ts';
 
 @customElement('ws-mentions')
 export class WsMentions extends LitElement {

@@ -11,10 +11,10 @@ import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { nameOf } from '../../ui/names.ts';
 import { tell } from '../../ui/tell.ts';
 import { isPersonalBatch } from '../../workspace/changes/personal-batch.ts';
-import { frameWords } from '../session/frame-words.ts';
+import { frameWords } from '../session/frame-strings.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isDrawnName } from './first-profile.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** A device has one name for all its spaces. */
 const skippedKey = 'peerloom-name-skipped';

@@ -7,7 +7,7 @@ import { customElement, property, query, state } from 'lit/decorators.js';
 import type { DeviceId } from '../../base/ids.ts';
 import { tell } from '../../ui/tell.ts';
 import { load } from '../chunks.ts';
-import type { PersonSession } from '../session/group-session.ts';
+import type { PersonSession } from '../session/raft-group-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
@@ -15,7 +15,7 @@ import { Following } from '../../ui/following.ts';
 import { nameOfDevice } from './device-name.ts';
 import { nameOf } from '../../ui/names.ts';
 import type { PersonQuestion } from './person-questions.ts';
-import { words } from './person-words.ts';
+import { words } from './person-strings.ts';
 import { styles } from './ws-person.styles.ts';
 import { showModal } from '../../ui/back.ts';
 

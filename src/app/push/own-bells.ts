@@ -1,12 +1,12 @@
 /** Keeps this browser's push subscription, and its bells in each of its spaces. */
 import { catalogueIdOf, firstPageIdOf } from '../../base/ids.ts';
-import { isLive, lockMarkOf, readGuestLinks } from '../../guests/members/links.ts';
-import { pushKeysOf, type PushKeys } from '../../push/client.ts';
+import { isLive, lockMarkOf, readGuestLinks } from '../../services/guest-links/links.ts';
+import { pushKeysOf, type PushKeys } from '../../services/push/client.ts';
 import { TransientFailure } from '../../space/runtime/failures.ts';
 import { inOneTab } from '../../space/runtime/frozen-tabs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { bellsMap, type BellReason } from '../../workspace/model/bells.ts';
 import { readNotes, writeNotes, isInOtherLanguage } from '../news/push/notes.ts';
 import { wantsPush } from '../news/push/refusal.ts';
@@ -16,7 +16,7 @@ import { appRoot } from '../session/app-root.ts';
 import { documentHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { pageLanguage, wantedLanguage } from '../../ui/language.ts';
-import { words } from '../news/push/words.ts';
+import { words } from '../news/push/strings.ts';
 
 const dayMs = 24 * 3_600_000;
 /** Each renewal adds 3 kB to a space's history. */

@@ -1,4 +1,4 @@
-/** On real replicas. e2e/push.spec.ts follows a notification through a server into a browser. */
+/** On real replicas. e2e/hosting/push.spec.ts follows a notification through a server into a browser. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';

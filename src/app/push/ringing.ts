@@ -1,7 +1,7 @@
 /** Rings for this tab's mentions and requests, once the mailbox has them for whoever comes. */
 import type { DeviceId } from '../../base/ids.ts';
 import { pathOf } from '../../crdt/document/messages.ts';
-import { ring } from '../../push/client.ts';
+import { ring } from '../../services/push/client.ts';
 import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
 import { TransientFailure } from '../../space/runtime/failures.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';

@@ -14,7 +14,7 @@ import { parseRoute, type Route } from '../session/route.ts';
 import { appRoot, pathInApp } from '../session/app-root.ts';
 import { gather, type Gathered } from './gather.ts';
 import { linkOf } from '../session/page-servers.ts';
-import type { TabInTheWay } from '../../space/services/first-seat.ts';
+import type { TabInTheWay } from '../../space/services/primary-tab.ts';
 
 export type Arrival =
   | { readonly type: 'insecure' }

@@ -8,7 +8,7 @@ import { signEd25519 } from '../../net/webrtc/ed25519.ts';
 import { decodeUnsaved, signingOf, unsavedOf, type Unsaved } from '../../replica/disk/unsaved.ts';
 import { tryClaimSlot } from '../../space/runtime/tab-locks.ts';
 import type { StoredBatch, StoredSpace, StoreTransaction } from '../../storage/store.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { appRoot } from '../session/app-root.ts';
 import { carriedKeys, carriedPrefixOf, isDisconnected } from './disconnected.ts';
 import { OpenFailure, type Gathered } from './gather.ts';

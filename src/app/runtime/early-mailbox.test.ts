@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { HostClient } from '../../mailbox/host-client.ts';
-import type { Fetch, Request } from '../../mailbox/messages.ts';
-import type { Reply } from '../../mailbox/ports.ts';
+import { HostClient } from '../../services/mailbox/host-client.ts';
+import type { Fetch, Request } from '../../services/mailbox/messages.ts';
+import type { Reply } from '../../services/mailbox/ports.ts';
 import { run } from '../../space/mailbox/ports.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { EarlyMailbox } from './early-mailbox.ts';
 
 const token = new Uint8Array(32);

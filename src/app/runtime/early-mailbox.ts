@@ -5,10 +5,10 @@
  * that took long: it checks the parts as it checks any.
  */
 import { equalBytes } from '../../base/bytes.ts';
-import { digestOf } from '../../mailbox/list-delta.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import type { Fetch, Request } from '../../mailbox/messages.ts';
-import type { Reply } from '../../mailbox/ports.ts';
+import { digestOf } from '../../services/mailbox/list-delta.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import type { Fetch, Request } from '../../services/mailbox/messages.ts';
+import type { Reply } from '../../services/mailbox/ports.ts';
 
 /** The parts share the line with the app's code, and some will not be needed. */
 const bytesMax = 64 * 1024;

@@ -3,7 +3,7 @@
  * page in a hurry opens the socket first. Each socket is handed out once, with everything that it
  * has heard.
  */
-import { sayingFirst } from '../../net/webrtc/saying-first.ts';
+import { sayingFirst } from '../../net/webrtc/send-first.ts';
 
 /**
  * More than a room says before a page's code is there. If somebody floods the socket, it is closed,

@@ -7,7 +7,7 @@ import { endsWithin, within } from '../../space/until.ts';
 import { webSystem } from '../../space/web/system.ts';
 import { afterFrame } from '../../ui/after-frame.ts';
 import { load } from '../chunks.ts';
-import { nobodyAfterMs } from '../sharing/guest-patience.ts';
+import { nobodyAfterMs } from '../sharing/joiner-timeouts.ts';
 import type { LocalSession } from './local-session.ts';
 
 /** Drawing takes the thread longer than all the messages that bring up a link, so an empty page waits this long. */

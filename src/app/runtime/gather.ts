@@ -18,20 +18,20 @@ import { load } from '../chunks.ts';
 import { isRouteOf, type Route } from '../session/route.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import type { LocksChunk } from '../../space/runtime/platform.ts';
-import { mailboxKeysOf } from '../../mailbox/keys.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { mailboxKeysOf } from '../../services/mailbox/keys.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { requestOf } from '../../space/web/mailbox-http.ts';
 import { EarlyMailbox } from './early-mailbox.ts';
 import { EarlySockets } from './early-sockets.ts';
 import { firstProfile } from '../people/first-profile.ts';
 import type { PeopleContext } from './local-people.ts';
-import { Meeting } from './meeting.ts';
+import { Meeting } from './tab-network.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { keptChoice } from '../../ui/kept-choice.ts';
 import { spaceKeysSoon } from './space-keys-soon.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
-import type { TabInTheWay } from '../../space/services/first-seat.ts';
-import { SeatStore } from '../../storage/indexeddb/seat-store.ts';
+import type { TabInTheWay } from '../../space/services/primary-tab.ts';
+import { SeatStore } from '../../storage/indexeddb/member-state-store.ts';
 
 /**
  * `not-here`: the address names a page in a space that this device does not have. `no-spaces`: the

@@ -4,7 +4,7 @@
 import { verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import { Mesh, type MeshConfig } from '../../net/webrtc/mesh.ts';
 import { browserPlatform } from '../../net/webrtc/platform.ts';
-import { SealedSignals } from '../../net/webrtc/sealed-signals.ts';
+import { SealedSignals } from '../../net/webrtc/encrypted-signals.ts';
 import type { Room } from '../../space/runtime/platform.ts';
 import type { EarlySockets } from './early-sockets.ts';
 import { followServers, type OpenedSpace } from './space-servers.ts';

@@ -10,7 +10,7 @@ import type { ApartStretch } from '../../replica/documents/text-timeline.ts';
 import type { SpaceDocuments, TextSession } from '../../space/documents.ts';
 import type { PageSession } from '../session/document-session.ts';
 import { LocalHistory, type AuthorOf } from '../history/local-history.ts';
-import { KeptUndo } from './kept-undo.ts';
+import { KeptUndo } from './stored-undo.ts';
 import { WrittenCount } from '../history/written.ts';
 
 export class LocalDocuments {

@@ -8,7 +8,7 @@ import type { MetDevice, MetStore } from '../../storage/indexeddb/met-store.ts';
 import { clearerColour } from '../people/first-profile.ts';
 import { MetBook } from '../people/met-book.ts';
 import { latestName } from '../session/devices.ts';
-import { isLecturing } from '../session/hall-presence.ts';
+import { isLecturing } from '../session/lecture-presence.ts';
 import type { Person } from '../session/space-session.ts';
 
 /** Changes that arrive this soon after opening are catch-up, and are not highlighted with their author. */

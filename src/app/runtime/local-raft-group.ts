@@ -1,13 +1,13 @@
 /** The space's group and its bookings, as the screens see them. Their code loads after the first page. */
 import type { DeviceId } from '../../base/ids.ts';
-import type { GroupClient, WishState } from '../../replica/group/client.ts';
-import type { GroupView, RecoveryRefusal } from '../../replica/group/view.ts';
+import type { GroupClient, WishState } from '../../replica/raft-group/client.ts';
+import type { GroupView, RecoveryRefusal } from '../../replica/raft-group/view.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { whenLoaded } from '../chunks.ts';
 import type { PersonBook } from '../people/person-book.ts';
 import type { ValuesSession } from '../session/document-session.ts';
-import type { GroupSession } from '../session/group-session.ts';
-import type { JoinedGroup } from './agreement.ts';
+import type { GroupSession } from '../session/raft-group-session.ts';
+import type { JoinedGroup } from './raft-group-services.ts';
 
 /** A busy page may never be idle. */
 const idleWaitMs = 2000;

@@ -8,7 +8,7 @@ import { appRoot } from '../session/app-root.ts';
 import { askForNewerVersions } from './newer-version.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
 import { wantedLanguage } from '../../ui/language.ts';
-import { words } from '../offline/words.ts';
+import { words } from '../offline/strings.ts';
 import { storeWorkerLanguage } from '../offline/worker-language.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** Opens a space in this tab: its runtime on the tab's platform, and the session that the screens see. */
 import { firstPageIdOf } from '../../base/ids.ts';
-import { sayingFirst } from '../../net/webrtc/saying-first.ts';
+import { sayingFirst } from '../../net/webrtc/send-first.ts';
 import { ignoreExpected } from '../../space/runtime/failures.ts';
 import type { Network, LazyAdapters } from '../../space/runtime/platform.ts';
 import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
@@ -8,7 +8,7 @@ import { openTabPlatform, wasCleared } from '../../space/tab/tab-platform.ts';
 import { until, within } from '../../space/until.ts';
 import { webSystem } from '../../space/web/system.ts';
 import { isEmpty } from '../../storage/store.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { keysFirst, letIn, typingPause } from '../../ui/keys-first.ts';
 import { adapters, load, postponeExtras } from '../chunks.ts';
 import { askWhileUnsaved } from './before-unload.ts';
@@ -18,8 +18,8 @@ import type { Gathered } from './gather.ts';
 import { LocalSession } from './local-session.ts';
 import { documentHref } from '../session/route.ts';
 import { linkOf, pageServers } from '../session/page-servers.ts';
-import { nobodyAfterMs } from '../sharing/guest-patience.ts';
-import { shelfOf } from './shelf.ts';
+import { nobodyAfterMs } from '../sharing/joiner-timeouts.ts';
+import { shelfOf } from './space-list.ts';
 
 /** After a reload people should see what they saw before. It arrives with the first links, or not soon. */
 const seenWithinMs = 1500;

@@ -1,20 +1,20 @@
 /** The services behind `LocalGroup`, once their code is loaded. */
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId } from '../../base/ids.ts';
-import { DecidedWishes } from '../../bookings/decided-wishes.ts';
-import { KnownDecisions } from '../../bookings/known-decisions.ts';
-import type { GroupClient } from '../../replica/group/client.ts';
-import { personAndReleaseKeys } from '../../replica/group/person-keys.ts';
+import { DecidedWishes } from '../../services/bookings/decided-requests.ts';
+import { KnownDecisions } from '../../services/bookings/known-decisions.ts';
+import type { GroupClient } from '../../replica/raft-group/client.ts';
+import { personAndReleaseKeys } from '../../replica/raft-group/person-keys.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { BookingService } from '../../space/services/bookings.ts';
-import { GroupService } from '../../space/services/group.ts';
+import { GroupService } from '../../space/services/raft-group.ts';
 import { Takeover } from '../../space/services/takeover.ts';
 import { load } from '../chunks.ts';
 import type { PersonBook } from '../people/person-book.ts';
 import type { ValuesSession } from '../session/document-session.ts';
 import { restoreMarkOf, setRestored } from '../session/restored.ts';
 
-/** A place that takes longer to arrive is handed back (src/bookings/places-alike.ts). */
+/** A place that takes longer to arrive is handed back (src/services/bookings/places-alike.ts). */
 const takenWithinMs = 30_000;
 /** A decision is on the disk a moment later. */
 const storedSoonMs = 50;

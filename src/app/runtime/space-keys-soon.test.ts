@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { secretBytes, spaceKeysOf } from '../../base/space-keys.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { spaceKeysSoon } from './space-keys-soon.ts';
 
 test('a browser’s own HKDF finds the same space with the same keys', async () => {

@@ -5,9 +5,9 @@
 import { firstPageIdOf, type SpaceId } from '../../base/ids.ts';
 import { newSecret } from '../../space/new-secret.ts';
 import type { ProfileStore } from '../../storage/indexeddb/profile-store.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { documentHref } from '../session/route.ts';
-import type { SpaceShelf } from '../session/shelf-session.ts';
+import type { SpaceShelf } from '../session/space-list-session.ts';
 import { spaceKeysSoon } from './space-keys-soon.ts';
 
 export function shelfOf(profiles: ProfileStore, open: SpaceId, deviceKey: Uint8Array): SpaceShelf {

@@ -8,7 +8,7 @@
 import type { Mesh } from '../../net/webrtc/mesh.ts';
 import { serversAmong } from '../../net/webrtc/server-addresses.ts';
 import { rankServers, serversJoined } from '../../net/webrtc/server-ranks.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { canJoin, othersAmong, pageServers } from '../session/page-servers.ts';
 

@@ -6,11 +6,11 @@
 import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { IdRange } from '../../crdt/text/messages.ts';
-import { shownPlaces } from '../../crdt/text/shown-places.ts';
+import { shownPlaces } from '../../crdt/text/shown-positions.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import { editsIn, type Edit } from '../../replica/documents/edits-in.ts';
 import { until } from '../../space/until.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import { untitledOf } from '../documents/by-kind.ts';

@@ -3,8 +3,8 @@
  * hid into Review, and keeps the copies of who owns which device. A separate chunk.
  */
 import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';
-import { personKeys } from '../../replica/group/person-keys.ts';
-import { personRecordsMax } from '../../replica/group/persons.ts';
+import { personKeys } from '../../replica/raft-group/person-keys.ts';
+import { personRecordsMax } from '../../replica/raft-group/persons.ts';
 import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
 import { heldBatches, windowOf, type Checkpoint } from '../../replica/log/concurrent-batches.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
@@ -16,8 +16,8 @@ import { PersonCopies } from '../../space/persons/person-copies.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { Visitors } from '../people/visitors.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import type { LocalGroup } from './local-group.ts';
-import { cutOf } from '../../space/locks/lock-context.ts';
+import type { LocalGroup } from './local-raft-group.ts';
+import { cutOf } from '../../space/access/rotation-context.ts';
 import { mergeTexts } from '../merge/text/merge-texts.ts';
 import { keepTidy, tidyPage } from '../tables/tidying.ts';
 import { textOpsIn, textsIn, type Batches } from '../../replica/documents/text-ops.ts';

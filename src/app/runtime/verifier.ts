@@ -1,6 +1,6 @@
 /** Starts `verifier.worker.ts`. A chunk that only a guest of a long history loads. */
 import type { VerifierSetup } from '../../replica/history/verifier.ts';
-import type { ToVerifier, VerifierPort } from '../../space/history/guest/verifier-port.ts';
+import type { ToVerifier, VerifierPort } from '../../space/history/joiner/verifier-port.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
 import workerUrl from './verifier.worker.ts?worker&url';
 import { TransientFailure } from '../../space/runtime/failures.ts';

@@ -1,7 +1,7 @@
 /** Verifies the history behind a guest's checkpoint, while the page is free for typing. */
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { Verifier } from '../../replica/history/verifier.ts';
-import type { ToVerifier } from '../../space/history/guest/verifier-port.ts';
+import type { ToVerifier } from '../../space/history/joiner/verifier-port.ts';
 
 let verifier: Verifier | undefined;
 

@@ -1,9 +1,9 @@
 /** "Bring my spaces here": takes a recovery code, or the link from *Add a device*. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { cleanName } from '../../replica/peers/profile.ts';
-import { pointersIn } from '../../space/backup/backup-with-locks.ts';
-import { takeBackup } from '../../space/backup/take-backup.ts';
-import { deviceOf } from '../../space/locks/lock-state.ts';
+import { pointersIn } from '../../space/backup/backup-with-access.ts';
+import { takeBackup } from '../../space/backup/ingest-backup.ts';
+import { deviceOf } from '../../space/access/access-state.ts';
 import { type RecoveryCode, parseCode, recoveryCodeOf } from '../../space/recovery/code.ts';
 import { type Pointer, openPointer } from '../../space/recovery/pointer.ts';
 import { findSpaces } from '../../space/recovery/recover.ts';
@@ -13,7 +13,7 @@ import { ask, askFor } from '../../ui/ask.ts';
 import { setRestored } from '../session/restored.ts';
 import { type OpenSpace, applyRecord } from './open-spaces.ts';
 import { type Task, type TaskContext, addHref, appAddress, confirmOwnBrowser, joinWith } from './tasks.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { lostHref } from '../session/route.ts';
 import { failureText, TaskFailure } from './task-failure.ts';
 

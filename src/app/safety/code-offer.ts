@@ -1,5 +1,5 @@
 import { settingsHref } from '../session/route.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { noticeBeside } from './ws-notice.ts';
 
 export function offerCode(beside: Element, answered: () => void): void {

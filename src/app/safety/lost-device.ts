@@ -1,10 +1,10 @@
 /** "I lost a device…": one question, a check of what the device has signed, and one list for all spaces (LOCK40). */
 import { html, type TemplateResult } from 'lit';
 import { toHex } from '../../base/bytes.ts';
-import { kindIn } from '../../space/locks/device-kind.ts';
-import { deviceOf, type PublicKey } from '../../space/locks/lock-state.ts';
-import type { Candidate } from '../../space/locks/locks.ts';
-import type { SpaceLocks } from '../../space/locks/space-locks.ts';
+import { kindIn } from '../../space/access/device-kind.ts';
+import { deviceOf, type PublicKey } from '../../space/access/access-state.ts';
+import type { Candidate } from '../../space/access/api.ts';
+import type { SpaceLocks } from '../../space/access/space-access.ts';
 import { fingerprintOf } from '../../space/recovery/code.ts';
 import {
   type Loss,
@@ -18,17 +18,17 @@ import {
 } from '../../space/recovery/lost-device.ts';
 import { isBlank, sendRecord } from '../../space/recovery/person-sync.ts';
 import { askFor } from '../../ui/ask.ts';
-import { words as lockWords } from '../locks/words.ts';
+import { words as lockWords } from '../access/strings.ts';
 import { type OpenSpace, applyRecord } from './open-spaces.ts';
 import type { Task, TaskContext } from './tasks.ts';
-import { words as all } from './words.ts';
+import { words as all } from './strings.ts';
 import { firstPageIdOf } from '../../base/ids.ts';
-import { liveLinks } from '../../guests/members/links.ts';
+import { liveLinks } from '../../services/guest-links/links.ts';
 import { guestLinksWarning } from '../documents/guest-links.ts';
 import { deviceLabel } from '../people/device-name.ts';
 import { failureText } from './task-failure.ts';
-import { words } from './lost-words.ts';
-import { shelfTitle } from '../documents/shelf-title.ts';
+import { words } from './lost-strings.ts';
+import { shelfTitle } from '../documents/listed-title.ts';
 
 /** A thief can use the lost device's links in a second browser. Devices that came this recently are shown. */
 const recentMs = 14 * 24 * 3_600_000;

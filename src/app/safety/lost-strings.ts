@@ -1,7 +1,7 @@
 /** What is said while a lost device is removed. */
 import { t } from '../../ui/messages.ts';
 import { dayOf, listOf, whenOf } from '../../ui/format.ts';
-import { quoted } from '../../ui/quote-words.ts';
+import { quoted } from '../../ui/quote-strings.ts';
 import { nameOf } from '../../ui/names.ts';
 
 export const words = {

@@ -2,7 +2,7 @@
 import { catalogueIdOf, firstPageIdOf, type SpaceId } from '../../base/ids.ts';
 import { browserPlatform } from '../../net/webrtc/platform.ts';
 import { invitationOf } from '../../space/link.ts';
-import { keyringWith, spaceIdOf } from '../../space/locks/opening.ts';
+import { keyringWith, spaceIdOf } from '../../space/access/opening.ts';
 import type { Mailbox } from '../../space/mailbox/mailbox.ts';
 import { PersonService } from '../../space/recovery/person-sync.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
@@ -14,7 +14,7 @@ import { readSpace } from '../../space/tab/tab-platform.ts';
 import { until } from '../../space/until.ts';
 import { webNetwork } from '../../space/web/network.ts';
 import { ProfileStore } from '../../storage/indexeddb/profile-store.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import { askWhileSending } from '../mailbox/before-unload.ts';

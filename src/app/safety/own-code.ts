@@ -3,7 +3,7 @@ import { Jobs } from '../../space/runtime/jobs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { firstPageIdOf } from '../../base/ids.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { hasCode } from '../people/has-code.ts';
 import { hasRecord } from '../people/person-keys.ts';
 import type { SpaceSession } from '../session/space-session.ts';

@@ -1,5 +1,5 @@
 /** While a space is open: exchanges the person's record with their other devices, and shows what it asks of them. */
-import { deviceOf, type PublicKey } from '../../space/locks/lock-state.ts';
+import { deviceOf, type PublicKey } from '../../space/access/access-state.ts';
 import { fingerprintOf } from '../../space/recovery/code.ts';
 import { lossStateOf, stillIn } from '../../space/recovery/lost-device.ts';
 import { fetchRecord, sendRecord } from '../../space/recovery/person-sync.ts';
@@ -12,7 +12,7 @@ import { legacyCodesKey } from '../people/person-keys.ts';
 import { lostHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { OpenSpaces, applyAndSend, applyRecord, spacesTaskLock } from './open-spaces.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { type Notice, noticeBeside } from './ws-notice.ts';
 import { inOneTab } from '../../space/runtime/frozen-tabs.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';

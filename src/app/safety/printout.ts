@@ -1,8 +1,8 @@
 /** A new recovery code on the screen, on paper, in a file and on the clipboard. */
 import { html, render, type TemplateResult } from 'lit';
-import '../files/print.css';
+import '../export/print.css';
 import { saveFile } from '../../ui/save-file.ts';
-import { words as all } from './words.ts';
+import { words as all } from './strings.ts';
 
 const words = all.code;
 

@@ -1,7 +1,7 @@
 /** What is said about losing a device, adding one, and recovery codes. */
-import type { Reach } from '../../space/recovery/places.ts';
+import type { Reach } from '../../space/recovery/pointer-hosts.ts';
 import { dateOf, listOf } from '../../ui/format.ts';
-import { quoted } from '../../ui/quote-words.ts';
+import { quoted } from '../../ui/quote-strings.ts';
 import { nameOf } from '../../ui/names.ts';
 import { t } from '../../ui/messages.ts';
 

@@ -1,7 +1,7 @@
 /** A failure of a task that has a sentence of its own. */
 import type { TemplateResult } from 'lit';
-import { errorText } from '../status/error-words.ts';
-import { words } from './words.ts';
+import { errorText } from '../status/error-strings.ts';
+import { words } from './strings.ts';
 
 type Reason = keyof typeof words.failures;
 

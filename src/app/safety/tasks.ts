@@ -28,9 +28,9 @@ import { settingsHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { type OpenSpaces, type OpenSpace, applyAndSend, applyRecord } from './open-spaces.ts';
 import { printoutOf } from './printout.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { forOthers } from '../session/public-root.ts';
-import { isUntitled, shelfTitle } from '../documents/shelf-title.ts';
+import { isUntitled, shelfTitle } from '../documents/listed-title.ts';
 
 export const addHref = `${settingsHref}/add/`;
 export const appAddress = (): string => forOthers(appRoot).replace(/^https?:\/\/|\/$/g, '');

@@ -3,12 +3,12 @@ import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
-import { styles } from '../locks/ws-locks.styles.ts';
+import { styles } from '../access/ws-locks.styles.ts';
 import type { StorageSession } from '../session/storage-session.ts';
-import { storageWords as words } from '../settings/words.ts';
+import { storageWords as words } from '../settings/strings.ts';
 import { setUrgency } from '../status/urgency.ts';
 import { noticeText } from '../status/notice-text.ts';
-import { errorText } from '../status/error-words.ts';
+import { errorText } from '../status/error-strings.ts';
 
 @customElement('ws-compaction-offer')
 class WsCompactionOffer extends LitElement {

@@ -8,9 +8,9 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { styles } from '../settings/ws-storage.styles.ts';
 import { guestLinksWarning } from '../documents/guest-links.ts';
 import { setDeleted, unlinkedFiles } from './unlinked-files.ts';
-import { words } from './erase-words.ts';
-import { errorText } from '../status/error-words.ts';
-import { quoted } from '../../ui/quote-words.ts';
+import { words } from './erase-strings.ts';
+import { errorText } from '../status/error-strings.ts';
+import { quoted } from '../../ui/quote-strings.ts';
 
 const quotesMax = 5;
 

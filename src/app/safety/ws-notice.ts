@@ -2,8 +2,8 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
-import { lockIcon } from '../locks/icons.ts';
-import { styles } from '../locks/ws-locks.styles.ts';
+import { lockIcon } from '../access/icons.ts';
+import { styles } from '../access/ws-locks.styles.ts';
 import { setUrgency, type Urgency } from '../status/urgency.ts';
 import { noticeText } from '../status/notice-text.ts';
 

@@ -3,8 +3,8 @@ import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { SpaceId } from '../../base/ids.ts';
-import { ownKind } from '../../space/locks/device-kind.ts';
-import { deviceOf } from '../../space/locks/lock-state.ts';
+import { ownKind } from '../../space/access/device-kind.ts';
+import { deviceOf } from '../../space/access/access-state.ts';
 import { fingerprintOf } from '../../space/recovery/code.ts';
 import { recoverableUntilMs } from '../../space/recovery/outlook.ts';
 import { PairingFailure } from '../../space/recovery/pairing.ts';
@@ -32,14 +32,14 @@ import {
   type Task,
   coverageOf,
 } from './tasks.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { aborted } from '../../space/runtime/frozen-tabs.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
 import { findPublicRoot } from '../session/public-root.ts';
 import { deviceLabel } from '../people/device-name.ts';
 import './ws-erase.ts';
 import { failureText } from './task-failure.ts';
-import { shelfTitle } from '../documents/shelf-title.ts';
+import { shelfTitle } from '../documents/listed-title.ts';
 
 const styles = css`
   dl {

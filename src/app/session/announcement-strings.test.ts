@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { onlyHere, peer, status } from '../testing/plain-status.ts';
-import { announcement, presenceOf } from './announcement-words.ts';
+import { announcement, presenceOf } from './announcement-strings.ts';
 
 test('arrivals, going offline and coming back are announced, nothing else', () => {
   const here = (online: boolean, ...names: string[]) => ({

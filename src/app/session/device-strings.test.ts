@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { device, peer } from '../testing/plain-status.ts';
 import type { DeviceView } from './devices.ts';
-import { clockWords, deviceLine, peerLine } from './device-words.ts';
-import { behindWords, copiesWords, protectedWords } from '../status/copy-words.ts';
-import { onDevices } from '../../ui/pill-words.ts';
+import { clockWords, deviceLine, peerLine } from './device-strings.ts';
+import { behindWords, copiesWords, protectedWords } from '../status/copy-strings.ts';
+import { onDevices } from '../../ui/pill-strings.ts';
 
 test('how many devices have everything is one sentence, of the numbers that the pill shows', () => {
   const words = (holding: number, known: number, coming = 0, missing = 0) =>

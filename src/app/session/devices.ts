@@ -6,7 +6,7 @@
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { PeerState, PeerStatus, SyncStatus } from '../../replica/status.ts';
 import type { Met, Person, SpaceSession } from './space-session.ts';
-import type { PersonSession } from './group-session.ts';
+import type { PersonSession } from './raft-group-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 
 export interface DeviceView {

@@ -1,4 +1,4 @@
-/** What the frame says on the first screen. These words load before all others: see words.ts. */
+/** What the frame says on the first screen. These words load before all others: see strings.ts. */
 import { t } from '../../ui/messages.ts';
 
 export const frameWords = {

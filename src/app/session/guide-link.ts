@@ -1,6 +1,6 @@
 import { html } from 'lit';
 import { appRoot } from './app-root.ts';
-import { frameWords } from './frame-words.ts';
+import { frameWords } from './frame-strings.ts';
 
 /** scripts/build/guide.ts makes the page. */
 export const guideHref = `${appRoot}guide.html`;

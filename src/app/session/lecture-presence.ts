@@ -1,4 +1,4 @@
-/** The presence field of a lecture, unparsed. hall-word.ts parses it, and loads only with a lecture. */
+/** The presence field of a lecture, unparsed. lecture-state.ts parses it, and loads only with a lecture. */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { ReplicaView } from '../../replica/replica-view.ts';
 

@@ -2,7 +2,7 @@
 import type { SyncStatus } from '../../replica/status.ts';
 import type { Mailbox, MailboxStatus } from '../../space/mailbox/mailbox.ts';
 import type { Promises } from '../../space/mailbox/promises.ts';
-import type { PillWords, Tone } from '../../ui/pill-words.ts';
+import type { PillWords, Tone } from '../../ui/pill-strings.ts';
 
 /** With its words, so that the first page need not carry them. */
 export interface MailboxView extends MailboxStatus, Promises {

@@ -3,7 +3,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import type { Traced } from '../../base/trace.ts';
 import type { PastedDone, PastedText } from '../../net/pasted.ts';
 import type { LinkId } from '../../net/transport.ts';
-import type { HallWord } from './hall-word.ts';
+import type { HallWord } from './lecture-state.ts';
 import type { Taped } from './tape.ts';
 
 /** Joining without a server: people carry two texts from one to the other. */
@@ -69,7 +69,7 @@ export interface NetworkSession {
   subscribeBatches(notify: (passed: PassedBatch) => void): () => void;
 }
 
-/** What a lecture needs: network/hall/hall.ts. */
+/** What a lecture needs: network/lecture/lecture.ts. */
 export interface HallSession {
   /** As peers have sent them: see `readHallWords`. */
   words(): ReadonlyMap<ReplicaId, unknown>;

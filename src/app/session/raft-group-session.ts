@@ -1,9 +1,9 @@
 /** What a screen sees of the space's Raft group: bookings, recovery, and who owns which device. */
 import type { DeviceId } from '../../base/ids.ts';
-import type { Decisions } from '../../bookings/booking-sheet.ts';
-import type { GroupView, RecoveryRefusal } from '../../replica/group/view.ts';
+import type { Decisions } from '../../services/bookings/booking-sheet.ts';
+import type { GroupView, RecoveryRefusal } from '../../replica/raft-group/view.ts';
 import type { ConfirmerService } from '../../space/services/confirmers.ts';
-import type { TabInTheWay } from '../../space/services/first-seat.ts';
+import type { TabInTheWay } from '../../space/services/primary-tab.ts';
 
 /** Which devices belong to the same person. A change shows once the group has committed it. */
 export interface PersonSession {

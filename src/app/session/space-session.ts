@@ -7,20 +7,20 @@ import type { Changed } from '../../space/documents.ts';
 import type { DeviceId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import type { DeviceNames } from '../../replica/peers/device-names.ts';
 import type { Files } from '../../space/files/files.ts';
-import type { LockState, Locks } from '../../space/locks/locks.ts';
+import type { LockState, Locks } from '../../space/access/api.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import type { MailboxSession } from './mailbox-session.ts';
 import type { VaultSession } from './vault-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
-import type { SpacePlace, RecentDocument, SpaceShelf } from './shelf-session.ts';
+import type { SpacePlace, RecentDocument, SpaceShelf } from './space-list-session.ts';
 import type { PageSession, ValuesSession } from './document-session.ts';
 import type { PastedTexts, NetworkSession, HallSession } from './network-session.ts';
 import type { StorageSession } from './storage-session.ts';
-import type { GroupSession } from './group-session.ts';
+import type { GroupSession } from './raft-group-session.ts';
 import type { MergedPage, Merge } from './merge-session.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import type { GuestLink } from '../../guests/members/links.ts';
+import type { GuestLink } from '../../services/guest-links/links.ts';
 import type { GuestService } from '../../guests/members/service.ts';
 
 /** One tab, ours included, as people see it. */

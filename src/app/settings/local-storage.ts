@@ -13,15 +13,15 @@ import type {
   TakenFile,
   OnProgress,
 } from '../session/storage-session.ts';
-import { isFileCarried } from '../files/carried-key.ts';
-import type { SpaceFiles } from '../files/space-files.ts';
+import { isFileCarried } from '../export/carried-key.ts';
+import type { SpaceFiles } from '../export/space-files.ts';
 import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
 
 /** After the first edit. Nobody is asked anything in the middle of a word. */
 const askAfterMs = 1500;
 
-const spaceFiles = () => import('../files/space-files.ts');
-const carriedFile = () => import('../files/carried-file.ts');
+const spaceFiles = () => import('../export/space-files.ts');
+const carriedFile = () => import('../export/carried-file.ts');
 
 export class LocalStorage implements StorageSession {
   readonly wasCleared: boolean;

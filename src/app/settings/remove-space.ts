@@ -6,8 +6,8 @@ import { appRoot } from '../session/app-root.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isId } from '../../base/ids.ts';
 import { withdrawClaims } from '../../space/files/withdraw-claims.ts';
-import { quoted } from '../../ui/quote-words.ts';
-import { words } from './remove-words.ts';
+import { quoted } from '../../ui/quote-strings.ts';
+import { words } from './remove-strings.ts';
 
 function warningsOf(session: SpaceSession): string[] {
   const { pill, devices } = session.shownStatus?.() ?? session.status();

@@ -5,7 +5,7 @@ import { addDocument, readCatalogue, removeDocument } from '../../workspace/mode
 import { purge } from '../../workspace/model/folders.ts';
 import { accessibilityFaults, faultsInTheme } from '../testing/axe.ts';
 import { PlainSession } from '../testing/plain-session.ts';
-import { takenSentence } from './words.ts';
+import { takenSentence } from './strings.ts';
 import type { WsStorage } from './ws-storage.ts';
 import './ws-storage.ts';
 

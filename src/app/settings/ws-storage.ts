@@ -18,13 +18,13 @@ import {
 } from '../session/storage-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { nameOf } from '../../ui/names.ts';
-import { lostSentences } from '../status/notice-words.ts';
+import { lostSentences } from '../status/notice-strings.ts';
 import { dayOf, spaceNameOf } from './space-name.ts';
-import { storageWords as words, takenSentence } from './words.ts';
+import { storageWords as words, takenSentence } from './strings.ts';
 import { styles } from './ws-storage.styles.ts';
 import { isSafariTab } from '../session/safari.ts';
 import { deviceLabel, nameOfDevice } from '../people/device-name.ts';
-import { errorText } from '../status/error-words.ts';
+import { errorText } from '../status/error-strings.ts';
 
 type NameOf = (space: string, day: string) => string;
 

@@ -9,9 +9,9 @@ import { afterOpening, load, whenLoaded } from '../chunks.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { RemarkController } from '../status/remark-controller.ts';
 import type { DocumentsController } from '../documents/documents-controller.ts';
-import { nobodyAfterMs } from './guest-patience.ts';
+import { nobodyAfterMs } from './joiner-timeouts.ts';
 import { documentInvitedTo } from './invitation.ts';
-import { frameWords } from '../session/frame-words.ts';
+import { frameWords } from '../session/frame-strings.ts';
 
 /** For how long the screen says that everything is here. */
 const guestMs = 5000;

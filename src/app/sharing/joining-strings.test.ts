@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { nobodyAfterMs } from './guest-patience.ts';
-import { joiningSteps, waitingWords } from './joining-words.ts';
+import { nobodyAfterMs } from './joiner-timeouts.ts';
+import { joiningSteps, waitingWords } from './joining-strings.ts';
 import { onlyHere, peer, status } from '../testing/plain-status.ts';
 
 const saying = (now: ReturnType<typeof status>, have = 0, waitedMs = 0) =>

@@ -4,7 +4,7 @@
  * waits for, and what helps. Pure.
  */
 import type { SyncStatus } from '../../replica/status.ts';
-import { nobodyAfterMs } from './guest-patience.ts';
+import { nobodyAfterMs } from './joiner-timeouts.ts';
 import { nameOf } from '../../ui/names.ts';
 import { t } from '../../ui/messages.ts';
 

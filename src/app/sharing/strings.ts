@@ -1,6 +1,6 @@
 /**
- * What is said when people share a space. What a guest reads is in joining-words.ts,
- * and what a page over plain http says in insecure-words.ts.
+ * What is said when people share a space. What a guest reads is in joining-strings.ts,
+ * and what a page over plain http says in insecure-strings.ts.
  */
 import type { PastedRefusal } from '../../net/pasted.ts';
 import { bold } from '../../ui/bold.ts';

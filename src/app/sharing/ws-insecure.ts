@@ -7,7 +7,7 @@ import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { mark, wordmark } from '../../ui/icons.ts';
 import { base, brand } from '../../ui/base.styles.ts';
-import { words } from './insecure-words.ts';
+import { words } from './insecure-strings.ts';
 import { notice } from '../status/notice.styles.ts';
 
 @customElement('ws-insecure')

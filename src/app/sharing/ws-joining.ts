@@ -1,9 +1,9 @@
 /**
- * Shows a guest's way in, step by step, while it lasts and for a moment after: see `joining-words.ts`.
+ * Shows a guest's way in, step by step, while it lasts and for a moment after: see `joining-strings.ts`.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { joiningSteps, mailboxSteps, words, type JoiningStep } from './joining-words.ts';
+import { joiningSteps, mailboxSteps, words, type JoiningStep } from './joining-strings.ts';
 import { load } from '../chunks.ts';
 import type { ServerChecks } from '../network/server-checks.ts';
 import { connectionHref } from '../session/route.ts';

@@ -11,7 +11,7 @@ import { wordsOf } from '../network/fingerprint.ts';
 import { icons } from '../../ui/all-icons.ts';
 import type { PastedTexts } from '../session/network-session.ts';
 import { base } from '../../ui/base.styles.ts';
-import { refusalWords, words as all } from './words.ts';
+import { refusalWords, words as all } from './strings.ts';
 import { styles } from './ws-paste.styles.ts';
 import '../../ui/ws-qr.ts';
 

@@ -15,12 +15,12 @@ import { load, preload } from '../chunks.ts';
 import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
 import { canHaveGuests } from '../documents/guest-links.ts';
 import type { GuestLinkPanel, PanelHost } from '../guests/guest-link-panel.ts';
-import { frameWords } from '../session/frame-words.ts';
+import { frameWords } from '../session/frame-strings.ts';
 import { findPublicRoot, forOthers, isLocalOnly } from '../session/public-root.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { copyText } from './copy-text.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-share.styles.ts';
 
 const copiedMs = 2500;

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { nobodyAfterMs } from './guest-patience.ts';
+import { nobodyAfterMs } from './joiner-timeouts.ts';
 import { accessibilityFaults } from '../testing/axe.ts';
 import { expectFocus } from '../testing/focus.ts';
 import { PlainSession } from '../testing/plain-session.ts';

@@ -6,7 +6,7 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { preload } from '../chunks.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import { waitingWords, words } from './joining-words.ts';
+import { waitingWords, words } from './joining-strings.ts';
 import type { PastedTexts } from '../session/network-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';

@@ -5,7 +5,7 @@ import { Jobs, RecurringJob } from '../../space/runtime/jobs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
-import { words as pushWords } from '../news/push/words.ts';
+import { words as pushWords } from '../news/push/strings.ts';
 import { findRedirect, fromServerHref } from '../offline/redirects.ts';
 import { noticeBeside, type Notice } from '../safety/ws-notice.ts';
 import { pageServers } from '../session/page-servers.ts';
@@ -13,7 +13,7 @@ import { findPublicRoot } from '../session/public-root.ts';
 import { settingsHref } from '../session/route.ts';
 import { isSafariTab } from '../session/safari.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './browser-words.ts';
+import { words } from './browser-strings.ts';
 
 const askServerEveryMs = 60_000;
 /** A server that restarts is back sooner. */

@@ -7,7 +7,7 @@ import { containsWords, foldedWords } from '../../base/text-match.ts';
 import { documentKinds, kinds } from '../documents/by-kind.ts';
 import type { IconName } from '../../ui/all-icons.ts';
 import { isApple } from '../../ui/keys.ts';
-import { words } from './command-words.ts';
+import { words } from './command-strings.ts';
 
 export type CommandId = (typeof table)[number]['id'];
 

@@ -5,7 +5,7 @@ import { kinds } from '../documents/by-kind.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { documentHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** Puts a copy behind the document, in the same folder, and goes there. */
 export async function duplicate(

@@ -9,7 +9,7 @@ import { absentDocument } from '../documents/absent-document.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { DocumentsView } from '../documents/documents-controller.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import './ws-home.ts';
 
 export interface ScreenContext {

@@ -17,7 +17,7 @@ import { documentKinds, kinds } from '../documents/by-kind.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { documentHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './folder-words.ts';
+import { words } from './folder-strings.ts';
 
 async function askNewFolder(catalogue: ValuesSession, parent?: OpId): Promise<void> {
   const form = await askFor(

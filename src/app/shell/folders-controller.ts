@@ -19,10 +19,10 @@ import {
 } from '../../workspace/model/folders.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { folderDialogs } from './folder-dialogs.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { listedFiles, fileListOf, moveFile } from '../attachments/listed-files.ts';
 import { tell } from '../../ui/tell.ts';
-import { frameWords } from '../session/frame-words.ts';
+import { frameWords } from '../session/frame-strings.ts';
 
 export type RailRow =
   | Row<ListedDocument>

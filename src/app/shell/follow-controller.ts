@@ -9,7 +9,7 @@ import type { DocumentsController } from '../documents/documents-controller.ts';
 import type { WsSpace } from './ws-space.ts';
 import { nameOf } from '../../ui/names.ts';
 import { isNoteOf } from '../../workspace/model/note-ids.ts';
-import { frameWords } from '../session/frame-words.ts';
+import { frameWords } from '../session/frame-strings.ts';
 
 declare global {
   interface HTMLElementEventMap {

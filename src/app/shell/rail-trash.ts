@@ -10,7 +10,7 @@ import { isPurged } from '../../workspace/model/folders.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { FoldersController } from './folders-controller.ts';
 import { RowsController } from './rows-controller.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** What is in the trash, or what has been emptied from it. */
 type TrashList = 'deleted' | 'emptied';

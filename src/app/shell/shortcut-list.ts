@@ -3,7 +3,7 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 import { commands, localKeys, sections } from './commands.ts';
 import { keyNames } from '../../ui/keys.ts';
 import { keyStyles } from '../../ui/keys.styles.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 function row(keys: string, does: string): TemplateResult {
   const presses = keyNames(keys).map(

@@ -1,6 +1,6 @@
 /**
  * What the frame of a space says: the list of documents, the search, the spaces of this device, the
- * first page. What the first screen says, and the commands, load apart: frame-words.ts, commands.ts.
+ * first page. What the first screen says, and the commands, load apart: frame-strings.ts, commands.ts.
  */
 import { t } from '../../ui/messages.ts';
 

@@ -7,10 +7,10 @@ import { Following } from '../../ui/following.ts';
 import { watchFiles } from '../attachments/entrance.ts';
 import { load } from '../chunks.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-rail.styles.ts';
 import { tell } from '../../ui/tell.ts';
-import { frameWords } from '../session/frame-words.ts';
+import { frameWords } from '../session/frame-strings.ts';
 
 /** `name`: shows only files of that name. */
 export function openFiles(host: HTMLElement, session: SpaceSession, name?: string): void {

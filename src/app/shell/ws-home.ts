@@ -4,17 +4,17 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { templates, type Template } from '../documents/templates.ts';
 import { iconOf } from '../documents/by-kind.ts';
 import { icons } from '../../ui/all-icons.ts';
-import type { ListedSpace, SpaceShelf } from '../session/shelf-session.ts';
+import type { ListedSpace, SpaceShelf } from '../session/space-list-session.ts';
 import { hasNews, watchNews } from '../session/space-news.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { dayOf } from '../../ui/format.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-home.styles.ts';
 import { kindOf } from '../../workspace/model/catalogue.ts';
 import { addressOfInvitation } from '../sharing/pasted-invitation.ts';
 import { formStyles } from '../../ui/form.styles.ts';
-import { shelfTitle } from '../documents/shelf-title.ts';
+import { shelfTitle } from '../documents/listed-title.ts';
 
 /** How many documents, from all spaces, are shown as recent. */
 const recentMax = 6;

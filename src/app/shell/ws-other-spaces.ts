@@ -5,11 +5,11 @@ import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
 import { Following } from '../../ui/following.ts';
 import { badge, badgeStyles } from '../news/news-controller.ts';
-import type { ListedSpace, SpaceShelf } from '../session/shelf-session.ts';
+import type { ListedSpace, SpaceShelf } from '../session/space-list-session.ts';
 import { hasNews, watchNews } from '../session/space-news.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles as railStyles } from './ws-rail.styles.ts';
-import { isUntitled, shelfTitle } from '../documents/shelf-title.ts';
+import { isUntitled, shelfTitle } from '../documents/listed-title.ts';
 
 const styles = css`
   :host {

@@ -11,7 +11,7 @@ import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-palette.styles.ts';
 import { showModal } from '../../ui/back.ts';
 

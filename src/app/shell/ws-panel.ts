@@ -9,7 +9,7 @@ import type { PageSession, ValuesSession } from '../session/document-session.ts'
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
-import { words } from '../people/words.ts';
+import { words } from '../people/strings.ts';
 import { styles } from './ws-panel.styles.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import type { Draft } from '../comments/comment-drafts.ts';

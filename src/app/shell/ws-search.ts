@@ -14,7 +14,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { isApple, keyNames } from '../../ui/keys.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-search.styles.ts';
 import { listedFiles } from '../attachments/listed-files.ts';
 import { openFiles } from './ws-files-item.ts';

@@ -6,7 +6,7 @@ import { shortcutList } from './shortcut-list.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { guideLink } from '../session/guide-link.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-shortcuts.styles.ts';
 import { showModal } from '../../ui/back.ts';
 

@@ -4,7 +4,7 @@ import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { styles } from './ws-update.styles.ts';
 import { keepOffTypedLine } from '../../ui/typing.ts';
-import { frameWords } from '../session/frame-words.ts';
+import { frameWords } from '../session/frame-strings.ts';
 
 @customElement('ws-update')
 export class WsUpdate extends LitElement {

@@ -10,7 +10,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { Following } from '../../ui/following.ts';
 import type { CommandActions } from './commands.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-welcome.styles.ts';
 
 @customElement('ws-welcome')

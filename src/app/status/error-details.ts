@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { frameWords } from '../session/frame-words.ts';
+import { frameWords } from '../session/frame-strings.ts';
 
 /** An error's own text, which is technical and untranslated, folded away under the sentence that people read. */
 export function errorDetails(message = ''): TemplateResult | typeof nothing {

@@ -1,7 +1,7 @@
 /** What is said when an action throws. */
 import { html, type TemplateResult } from 'lit';
 import { errorMessage, isImportFailure } from '../../base/errors.ts';
-import { frameWords } from '../session/frame-words.ts';
+import { frameWords } from '../session/frame-strings.ts';
 import { errorDetails } from './error-details.ts';
 import { t } from '../../ui/messages.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { device, onlyHere, peer, status } from '../testing/plain-status.ts';
-import { evidence } from './evidence-words.ts';
+import { evidence } from './evidence-strings.ts';
 
 type Seen = Parameters<typeof evidence>[0];
 const seen = (calm: Seen['calm'], more: Partial<Seen> = {}): Seen => ({

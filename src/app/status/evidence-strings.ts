@@ -2,10 +2,10 @@
 import { assertNever } from '../../base/assert.ts';
 import type { Verification } from '../../replica/disk/snapshot-proof.ts';
 import type { SyncStatus } from '../../replica/status.ts';
-import { behindWords, copiesWords, protectedWords } from './copy-words.ts';
+import { behindWords, copiesWords, protectedWords } from './copy-strings.ts';
 import type { IconName } from '../../ui/all-icons.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import type { Tone } from '../../ui/pill-words.ts';
+import type { Tone } from '../../ui/pill-strings.ts';
 import { t } from '../../ui/messages.ts';
 
 /** One line of evidence behind the pill. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { unsupported } from './failure-words.ts';
+import { unsupported } from './failure-strings.ts';
 
 test.for([
   ['iPhone; CPU iPhone OS 17_5 CriOS/140', 5, 'Update this iPhone'],

@@ -1,6 +1,6 @@
 /** What is said below the bar if something is or was wrong with what is saved here. */
 import { assertNever } from '../../base/assert.ts';
-import type { NotKeptReason } from '../../ui/pill-words.ts';
+import type { NotKeptReason } from '../../ui/pill-strings.ts';
 import type { NoticeText } from './notice-text.ts';
 import { t } from '../../ui/messages.ts';
 

@@ -1,6 +1,6 @@
 /** The text of a notice under the top bar. It must leave room for the page on a phone. */
 import { css, html, nothing, type TemplateResult } from 'lit';
-import { frameWords } from '../session/frame-words.ts';
+import { frameWords } from '../session/frame-strings.ts';
 
 /** `title` and `about` are one short sentence each. All that a person needs in order to answer is in those two. */
 export type NoticeText = readonly [title: string, about: string, ...details: string[]];

@@ -4,7 +4,7 @@ import { customElement, property } from 'lit/decorators.js';
 import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
-import { lostSentences, missingSentences, takenBackSentence, words } from './notice-words.ts';
+import { lostSentences, missingSentences, takenBackSentence, words } from './notice-strings.ts';
 import { styles } from './ws-arrears.styles.ts';
 
 @customElement('ws-arrears')

@@ -2,7 +2,7 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
-import { words, evidence, type Evidence } from './evidence-words.ts';
+import { words, evidence, type Evidence } from './evidence-strings.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { base, tones } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';

@@ -4,7 +4,7 @@ import { customElement, state } from 'lit/decorators.js';
 import { base, tones } from '../../ui/base.styles.ts';
 import { icons } from '../../ui/icons.ts';
 import { closeRisks, type CloseRisk } from '../../ui/close-guards.ts';
-import { words } from './keep-open-words.ts';
+import { words } from './keep-open-strings.ts';
 
 /** A risk is shown once two checks in a row have found it. Most edits are saved and sent sooner. */
 const checkEveryMs = 500;

@@ -4,8 +4,8 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
 import { timeOf } from '../../ui/format.ts';
-import { notKeptSentences, words } from './notice-words.ts';
-import type { NotKeptReason } from '../../ui/pill-words.ts';
+import { notKeptSentences, words } from './notice-strings.ts';
+import type { NotKeptReason } from '../../ui/pill-strings.ts';
 import { styles } from './ws-not-kept.styles.ts';
 import { detailsStyles, noticeText } from './notice-text.ts';
 

@@ -7,7 +7,7 @@ import { customElement, property, query, state } from 'lit/decorators.js';
 import { icons } from '../../ui/icons.ts';
 import { base, tones } from '../../ui/base.styles.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import { evidenceTitle, pillWords } from '../../ui/pill-words.ts';
+import { evidenceTitle, pillWords } from '../../ui/pill-strings.ts';
 import { styles } from './ws-pill.styles.ts';
 
 @customElement('ws-pill')

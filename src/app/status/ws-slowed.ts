@@ -3,7 +3,7 @@ import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
 import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
-import { slowedSentences } from './notice-words.ts';
+import { slowedSentences } from './notice-strings.ts';
 import { styles } from './ws-arrears.styles.ts';
 
 @customElement('ws-slowed')

@@ -3,7 +3,7 @@
  * copy counts (src/crdt/text/restores.ts), so any of them can delete the others.
  */
 import type { OpId } from '../../crdt/context.ts';
-import { shownPlaces } from '../../crdt/text/shown-places.ts';
+import { shownPlaces } from '../../crdt/text/shown-positions.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { pipesOf } from '../../space/tables/labels.ts';

@@ -13,7 +13,7 @@ import {
 import type { ReviewEntry } from '../../workspace/model/review.ts';
 import type { PageSession } from '../session/document-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { compareIds, displacedIn, reviewDisplaced, wordsOf } from './displaced-words.ts';
+import { compareIds, displacedIn, reviewDisplaced, wordsOf } from './displaced-text.ts';
 import { recordRestores } from './duplicates.ts';
 import { LabelledTables, isClosing } from './labelled-tables.ts';
 import { labelTables } from './labelling.ts';

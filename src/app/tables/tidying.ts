@@ -3,7 +3,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { labelsOf, type Labels } from '../../space/tables/labels.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { reviewDisplaced } from './displaced-words.ts';
+import { reviewDisplaced } from './displaced-text.ts';
 import { tidyText, type Displaced } from './tidy.ts';
 
 type Session = SpaceSession & { readonly replica: Replica };

@@ -3,7 +3,7 @@ import { opKey } from '../../crdt/context.ts';
 import { knownText, type KnownText } from '../../crdt/text/deleted-text.ts';
 import { idAt } from '../../crdt/text/id-range.ts';
 import type { IdRange } from '../../crdt/text/messages.ts';
-import { shownPlaces } from '../../crdt/text/shown-places.ts';
+import { shownPlaces } from '../../crdt/text/shown-positions.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';

@@ -1,5 +1,5 @@
 /** The locks of a space as a test says they are. What they are asked to do, they list. */
-import type { Candidate, LockRefusal, LockState, Locks, NewLock } from '../../space/locks/locks.ts';
+import type { Candidate, LockRefusal, LockState, Locks, NewLock } from '../../space/access/api.ts';
 import { device } from './plain-status.ts';
 
 export class PlainLocks implements Locks {

@@ -1,6 +1,6 @@
 /** A page without a replica. It checks the edits, so a binding that drifts fails at once. */
 import type { IdRange, TextChange } from '../../crdt/text/messages.ts';
-import { shownPlaces, type ShownPlace } from '../../crdt/text/shown-places.ts';
+import { shownPlaces, type ShownPlace } from '../../crdt/text/shown-positions.ts';
 import { Text } from '../../crdt/text/text.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
 import { TextTransaction } from '../../crdt/undo/text-transaction.ts';
@@ -16,7 +16,7 @@ import type {
 } from '../session/document-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import type { RemoteCursor } from '../../space/codemirror/bound-text.ts';
-import { stretchesOf } from '../history/stretches.ts';
+import { stretchesOf } from '../history/periods.ts';
 import { replica } from './plain-status.ts';
 
 export function applyChanges(text: string, changes: readonly TextChange[]): string {

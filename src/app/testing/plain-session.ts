@@ -5,11 +5,11 @@ import type { DeviceId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts
 import { HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
 import { Document } from '../../crdt/document/document.ts';
 import { documentHref } from '../session/route.ts';
-import type { WishState } from '../../replica/group/client.ts';
-import type { GroupView, RecoveryRefusal } from '../../replica/group/view.ts';
-import type { HallWord } from '../session/hall-word.ts';
+import type { WishState } from '../../replica/raft-group/client.ts';
+import type { GroupView, RecoveryRefusal } from '../../replica/raft-group/view.ts';
+import type { HallWord } from '../session/lecture-state.ts';
 import type { Pill, SyncStatus } from '../../replica/status.ts';
-import type { LockState } from '../../space/locks/locks.ts';
+import type { LockState } from '../../space/access/api.ts';
 import type {
   HallSession,
   LastMinute,
@@ -20,12 +20,12 @@ import type {
 } from '../session/network-session.ts';
 import type { Merge, MergedPage } from '../session/merge-session.ts';
 import type { Met, Person, SpaceSession } from '../session/space-session.ts';
-import type { PersonSession, GroupSession } from '../session/group-session.ts';
-import type { SpacePlace, SpaceShelf } from '../session/shelf-session.ts';
+import type { PersonSession, GroupSession } from '../session/raft-group-session.ts';
+import type { SpacePlace, SpaceShelf } from '../session/space-list-session.ts';
 import type { StorageSession } from '../session/storage-session.ts';
 import type { ValuesSession } from '../session/document-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
-import { PlainLocks } from './plain-locks.ts';
+import { PlainLocks } from './plain-access.ts';
 import { PlainPage } from './plain-page.ts';
 import { device, onlyHere, replica, status } from './plain-status.ts';
 

@@ -23,11 +23,11 @@ import {
 } from '../../space/vault/keeper.ts';
 import type { Network, Signer } from '../../space/vault/room.ts';
 import { VisitFailed } from '../../space/vault/visit.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import type { Entry } from '../../vault/entry.ts';
-import { decodeKeepFragment, encodeKeepFragment } from '../../vault/link.ts';
-import type { Listing } from '../../vault/messages.ts';
-import { bytesIn, fileEveryMs, isDue } from '../../vault/plan.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import type { Entry } from '../../services/vault/entry.ts';
+import { decodeKeepFragment, encodeKeepFragment } from '../../services/vault/link.ts';
+import type { Listing } from '../../services/vault/messages.ts';
+import { bytesIn, fileEveryMs, isDue } from '../../services/vault/plan.ts';
 import { load } from '../chunks.ts';
 import { linkOf, pageServers } from '../session/page-servers.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -40,7 +40,7 @@ import type {
   VaultView,
 } from '../session/vault-session.ts';
 import { entryKey, notesKeyOf } from './vault-watch.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { acquire, inOneTab } from '../../space/runtime/frozen-tabs.ts';
 import { thisTab } from '../../space/tab/this-tab.ts';

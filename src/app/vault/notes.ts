@@ -5,7 +5,7 @@
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Notes } from '../../space/vault/keeper.ts';
-import { keyBytes } from '../../vault/link.ts';
+import { keyBytes } from '../../services/vault/link.ts';
 import { notesKeyOf } from './vault-watch.ts';
 
 export interface DeviceNotes extends Notes {

@@ -1,9 +1,9 @@
 /** The vault in the app. A chunk that loads with the settings, or if the space has a vault. */
-import { decodeKeepFragment } from '../../vault/link.ts';
+import { decodeKeepFragment } from '../../services/vault/link.ts';
 import { linkOf } from '../session/page-servers.ts';
 import { invitationHere, serversInvitedTo } from '../sharing/invitation.ts';
-import { invalidLink, type Failure, type Remedy } from '../status/failure-words.ts';
-import { words } from './words.ts';
+import { invalidLink, type Failure, type Remedy } from '../status/failure-strings.ts';
+import { words } from './strings.ts';
 import './ws-vault.ts';
 
 export { vaultOf } from './local-vault.ts';

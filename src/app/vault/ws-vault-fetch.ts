@@ -5,7 +5,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { styles } from './vault.styles.ts';
-import { fetchedSentence, words } from './words.ts';
+import { fetchedSentence, words } from './strings.ts';
 
 @customElement('ws-vault-fetch')
 export class WsVaultFetch extends LitElement {

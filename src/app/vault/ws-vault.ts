@@ -8,7 +8,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import type { VaultSession, VaultView } from '../session/vault-session.ts';
 import { styles } from './vault.styles.ts';
-import { faultWords, fetchedSentence, readingSentence, words } from './words.ts';
+import { faultWords, fetchedSentence, readingSentence, words } from './strings.ts';
 import './ws-vault-fetch.ts';
 
 /** How often "3 min ago" is written again. */

@@ -14,7 +14,7 @@ import type { Agent } from '../text/agents.ts';
 import { CHAIN, LEFT, ROOT } from '../text/runs.ts';
 import { marksOf, type Slots } from './slots.ts';
 import { ReplicaReader, writeReplica, type Replicas } from '../replicas.ts';
-import { StretchCursor } from './stretch-cursor.ts';
+import { StretchCursor } from './run-cursor.ts';
 
 /**
  * The replicas that a state names, sorted. Elsewhere only their places in this list are written.

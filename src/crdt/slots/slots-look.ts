@@ -9,7 +9,7 @@ import type { Reader } from '../../base/codec.ts';
 import { counterMax } from '../../base/limits.ts';
 import { ReplicaReader, type Replicas } from '../replicas.ts';
 import { Numbers } from './numbers.ts';
-import { StretchCursor } from './stretch-cursor.ts';
+import { StretchCursor } from './run-cursor.ts';
 
 /** Two numbers for each sample. A stretch has at least three bytes. */
 const stretchesASample = 4;

@@ -1,14 +1,19 @@
 /** Guests' requests as an organiser reads them: their replies, which came late, and what each has done. */
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import { noReply, type SheetReply } from '../../base/sheet-reply.ts';
-import { deviceOf, withdrawWish } from '../../bookings/booking-sheet.ts';
-import { memberReplyOf, type SignUpClosing } from '../../bookings/sign-up.ts';
-import { isPromoted, leaveWaitingList, singleAttemptOf, singleEntryOf } from '../../bookings/waiting-list.ts';
+import { deviceOf, withdrawWish } from '../../services/bookings/booking-sheet.ts';
+import { memberReplyOf, type SignUpClosing } from '../../services/bookings/sign-up.ts';
+import {
+  isPromoted,
+  leaveWaitingList,
+  singleAttemptOf,
+  singleEntryOf,
+} from '../../services/bookings/waiting-list.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { requestKeyOf, type GuestAnswer, type GuestRequest } from '../answer.ts';
-import { hashOf } from '../keys.ts';
-import { decodeReplies } from '../question-replies.ts';
-import { readGuest, type Guest } from './records.ts';
+import { requestKeyOf, type GuestAnswer, type GuestRequest } from '../../services/guest-links/answer.ts';
+import { hashOf } from '../../services/guest-links/keys.ts';
+import { decodeReplies } from '../../services/guest-links/question-replies.ts';
+import { readGuest, type Guest } from '../../services/guest-links/records.ts';
 
 /** Every writer derives the same name, and the group decides a name once (GUEST5). */
 export const wishNameOf = ({ id }: Pick<Guest, 'id'>, request: GuestRequest): string =>

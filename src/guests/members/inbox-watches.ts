@@ -1,10 +1,10 @@
 /** Has the host announce new answers. Each inbox takes a socket, so only the tab that decides bookings does this. */
-import { mailboxNameOf } from '../../mailbox/keys.ts';
+import { mailboxNameOf } from '../../services/mailbox/keys.ts';
 import { MailboxWatch } from '../../space/mailbox/watch.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { inboxTokenOf } from '../keys.ts';
-import type { GuestLink } from './links.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { inboxTokenOf } from '../../services/guest-links/keys.ts';
+import type { GuestLink } from '../../services/guest-links/links.ts';
 import { linkKeysOf } from './views.ts';
 
 export class InboxWatches {

@@ -1,14 +1,20 @@
 /** From the inbox into a poll or sheet: which answers count, in which order, and the ballots and wishes that follow. */
 import type { DocumentId } from '../../base/ids.ts';
 import type { AnswerableKind } from '../../base/document-kinds.ts';
-import type { Decisions } from '../../bookings/booking-sheet.ts';
+import type { Decisions } from '../../services/bookings/booking-sheet.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { SignedAnswer } from '../sealed-answer.ts';
-import { isClosed, receiptKeyOf, type View } from '../view.ts';
+import type { SignedAnswer } from '../../services/guest-links/encrypted-answer.ts';
+import { isClosed, receiptKeyOf, type View } from '../../services/guest-links/view.ts';
 import { repliesToCarry } from './guest-requests.ts';
 import type { LinkMailboxes } from './link-mailboxes.ts';
 import { ballotReconciler, pollTitleRecorder } from './poll.ts';
-import { deleteSuperseded, hasRoom, readGuests, revisionOf, storeAnswer } from './records.ts';
+import {
+  deleteSuperseded,
+  hasRoom,
+  readGuests,
+  revisionOf,
+  storeAnswer,
+} from '../../services/guest-links/records.ts';
 import { keptWishFinder, sheetTitleRecorder, wishReconciler, type NewWish } from './sheet.ts';
 
 /** A document that guests can answer. */

@@ -2,8 +2,8 @@
 import type { OpId } from '../../crdt/context.ts';
 import { datedTitle, type Dated } from '../../base/time-span.ts';
 import { keyOf } from '../../base/values.ts';
-import { hashOf } from '../keys.ts';
-import type { Item, View } from '../view.ts';
+import { hashOf } from '../../services/guest-links/keys.ts';
+import type { Item, View } from '../../services/guest-links/view.ts';
 import { withoutInvitations } from './invitations.ts';
 
 interface Source {

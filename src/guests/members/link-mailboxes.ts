@@ -1,12 +1,12 @@
 /** The mailboxes of one link, as a member reads and writes them. Each part is fetched and opened once. */
 import { toHex } from '../../base/bytes.ts';
-import { inboxTokenOf, viewTokenOf, type LinkKeys, type Tools } from '../keys.ts';
-import { guestLimits } from '../limits.ts';
-import { fetchParts, idOf, signPut, store, type Host } from '../parts.ts';
-import { openAnswer, type SignedAnswer } from '../sealed-answer.ts';
-import { marksOf, openView, sealView, type View } from '../view.ts';
+import { inboxTokenOf, viewTokenOf, type LinkKeys, type Tools } from '../../services/guest-links/keys.ts';
+import { guestLimits } from '../../services/guest-links/limits.ts';
+import { fetchParts, idOf, signPut, store, type Host } from '../../services/guest-links/parts.ts';
+import { openAnswer, type SignedAnswer } from '../../services/guest-links/encrypted-answer.ts';
+import { marksOf, openView, sealView, type View } from '../../services/guest-links/view.ts';
 import { inboxSecretOf, linkKeysOf } from './views.ts';
-import { RequestQueue } from '../queue.ts';
+import { RequestQueue } from '../../services/guest-links/queue.ts';
 
 export class LinkMailboxes {
   readonly id: string;

@@ -2,13 +2,18 @@
 import { toHex } from '../../base/bytes.ts';
 import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';
 import type { SheetReply } from '../../base/sheet-reply.ts';
-import type { Bookable } from '../../bookings/booking-sheet.ts';
-import { isSameName, parseAnswer, type GuestAnswer, type GuestRequest } from '../answer.ts';
-import { encodeReplies } from '../question-replies.ts';
+import type { Bookable } from '../../services/bookings/booking-sheet.ts';
+import {
+  isSameName,
+  parseAnswer,
+  type GuestAnswer,
+  type GuestRequest,
+} from '../../services/guest-links/answer.ts';
+import { encodeReplies } from '../../services/guest-links/question-replies.ts';
 import { isStored, wishNameOf, withdrawRequest } from './guest-requests.ts';
 import { reconcile, type Answerable } from './intake.ts';
 import { itemOf } from './items.ts';
-import { hasRoom, readGuests, storeAnswer, type Guest } from './records.ts';
+import { hasRoom, readGuests, storeAnswer, type Guest } from '../../services/guest-links/records.ts';
 
 export interface Entry {
   readonly name: string;

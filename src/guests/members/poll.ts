@@ -6,12 +6,12 @@ import { setMember } from '../../workspace/model/edits.ts';
 import type { Directory } from '../../workspace/model/people.ts';
 import { ballotOf, isDatePoll, pollTree, readPoll, type Poll } from '../../workspace/model/poll.ts';
 import { formerTitle, recordAgreed } from '../../workspace/model/agreed.ts';
-import { nodeHashOf } from '../answer.ts';
-import type { SignedAnswer } from '../sealed-answer.ts';
-import type { Receipt, View } from '../view.ts';
-import { guestLimits } from '../limits.ts';
+import { nodeHashOf } from '../../services/guest-links/answer.ts';
+import type { SignedAnswer } from '../../services/guest-links/encrypted-answer.ts';
+import type { Receipt, View } from '../../services/guest-links/view.ts';
+import { guestLimits } from '../../services/guest-links/limits.ts';
 import { formerTitleIn, itemIdsOf, itemOf, type ViewLookup } from './items.ts';
-import { copyName, plainName, profileOf, type Guest } from './records.ts';
+import { copyName, plainName, profileOf, type Guest } from '../../services/guest-links/records.ts';
 import type { Shown } from './views.ts';
 
 const storedReplies = { y: null, m: 'maybe', n: 'no' } as const;

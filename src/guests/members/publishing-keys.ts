@@ -5,15 +5,15 @@
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { deviceIdOf } from '../../base/ids.ts';
-import { writersIn } from '../../replica/locks/new-lock.ts';
-import { readLogEnds } from '../../space/locks/log-ends.ts';
+import { writersIn } from '../../replica/access/new-access-list.ts';
+import { readLogEnds } from '../../space/access/log-ends.ts';
 import type { ValuesSession } from '../../space/documents.ts';
-import { openBox, sealBox, type Sealing } from '../../space/recovery/sealed-box.ts';
+import { openBox, sealBox, type Sealing } from '../../space/recovery/encrypted-box.ts';
 import type { Device } from '../../space/runtime/platform.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { derive, keyBytes } from '../keys.ts';
+import { derive, keyBytes } from '../../services/guest-links/keys.ts';
 import { isWeakSealingKey } from '../../base/weak-keys.ts';
-import { entryOf } from './links.ts';
+import { entryOf } from '../../services/guest-links/links.ts';
 import { ignoreExpected } from '../../space/runtime/failures.ts';
 
 /** In the catalogue, by device. Certificates are at the start of the log, which an old space should read only once. */

@@ -1,7 +1,7 @@
 import { catalogueIdOf } from '../../base/ids.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { NamesService } from '../../space/services/names.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { SignedDirectory } from '../../workspace/model/signed-directory.ts';
 import { GuestService, type GuestSources } from './service.ts';
 

@@ -7,25 +7,25 @@ import { assert } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
 import { catalogueIdOf, decisionRecordIdOf, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import { isAnswerableKind, type AnswerableKind } from '../../base/document-kinds.ts';
-import type { Decisions } from '../../bookings/booking-sheet.ts';
-import { hasGuestsKey } from '../../bookings/places-alike.ts';
+import type { Decisions } from '../../services/bookings/booking-sheet.ts';
+import { hasGuestsKey } from '../../services/bookings/places-alike.ts';
 import { covers } from '../../clocks/vector-clock.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { encodeRequest } from '../../mailbox/messages.ts';
-import type { MailboxFailure } from '../../mailbox/ports.ts';
+import { encodeRequest } from '../../services/mailbox/messages.ts';
+import type { MailboxFailure } from '../../services/mailbox/ports.ts';
 import type { ValuesSession } from '../../space/documents.ts';
 import type { HostEvent } from '../../space/runtime/platform.ts';
 import type { Service } from '../../space/runtime/service.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { MailboxService } from '../../space/services/mailbox.ts';
 import { endsWithin, within } from '../../space/until.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { Directory } from '../../workspace/model/people.ts';
-import { encodeFragment, keyBytes, viewTokenOf, type Tools } from '../keys.ts';
-import { guestLimits } from '../limits.ts';
-import { HostFailure, signPut, type Host } from '../parts.ts';
-import { endingOf, type PollContent, type SheetContent, type View } from '../view.ts';
-import { sendEnding } from './endings.ts';
+import { encodeFragment, keyBytes, viewTokenOf, type Tools } from '../../services/guest-links/keys.ts';
+import { guestLimits } from '../../services/guest-links/limits.ts';
+import { HostFailure, signPut, type Host } from '../../services/guest-links/parts.ts';
+import { endingOf, type PollContent, type SheetContent, type View } from '../../services/guest-links/view.ts';
+import { sendEnding } from '../../services/guest-links/endings.ts';
 import { LinkMailboxes } from './link-mailboxes.ts';
 import {
   addGuestLink,
@@ -35,12 +35,12 @@ import {
   lockMarkOf,
   readGuestLinks,
   type GuestLink,
-} from './links.ts';
+} from '../../services/guest-links/links.ts';
 import { InboxWatches } from './inbox-watches.ts';
 import { dueFilter, noteClosing, offerOf, reconcile, storeAnswers, type Answerable } from './intake.ts';
 import { withoutInvitations } from './invitations.ts';
 import { PublishingKeys } from './publishing-keys.ts';
-import { markRemoved } from './records.ts';
+import { markRemoved } from '../../services/guest-links/records.ts';
 import { linkKeysOf, pageCopyOf, viewOf, type PageCopy, type Unfit } from './views.ts';
 import { RecurringJob } from '../../space/runtime/jobs.ts';
 import { TransientFailure } from '../../space/runtime/failures.ts';

@@ -4,11 +4,11 @@
  * The publisher's clock places the window, and may be wrong. So it never decides alone that a booking is over.
  */
 import { byTime } from '../../base/time-span.ts';
-import type { Bookable } from '../../bookings/booking-sheet.ts';
+import type { Bookable } from '../../services/bookings/booking-sheet.ts';
 import { isPast } from '../../workspace/model/sheet.ts';
-import { guestLimits } from '../limits.ts';
-import type { Reach } from '../view.ts';
-import type { Guest } from './records.ts';
+import { guestLimits } from '../../services/guest-links/limits.ts';
+import type { Reach } from '../../services/guest-links/view.ts';
+import type { Guest } from '../../services/guest-links/records.ts';
 
 /** How much of a sheet a view shows. */
 export interface Extent {

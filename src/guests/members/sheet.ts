@@ -10,22 +10,33 @@ import {
   type BookingSheet,
   type Decisions,
   type Wish,
-} from '../../bookings/booking-sheet.ts';
-import { clashingWishes } from '../../bookings/clashes.ts';
-import { conflictsIn } from '../../bookings/conflicts.ts';
-import { rivalsAhead, undecided } from '../../bookings/forecast.ts';
-import { closingOf, questionOf, sharesReplies } from '../../bookings/sign-up.ts';
-import { joinWaitingList, readWaiters, singleAttemptOf, singleEntryOf } from '../../bookings/waiting-list.ts';
+} from '../../services/bookings/booking-sheet.ts';
+import { clashingWishes } from '../../services/bookings/clashes.ts';
+import { conflictsIn } from '../../services/bookings/conflicts.ts';
+import { rivalsAhead, undecided } from '../../services/bookings/forecast.ts';
+import { closingOf, questionOf, sharesReplies } from '../../services/bookings/sign-up.ts';
+import {
+  joinWaitingList,
+  readWaiters,
+  singleAttemptOf,
+  singleEntryOf,
+} from '../../services/bookings/waiting-list.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { formerTitle, recordAgreed } from '../../workspace/model/agreed.ts';
 import { limitOf } from '../../workspace/model/allowance.ts';
 import { descriptionOf } from '../../workspace/model/description.ts';
 import type { Directory } from '../../workspace/model/people.ts';
 import { isOpen, isPast, readSheet, waitersIn } from '../../workspace/model/sheet.ts';
-import { nodeHashOf, requestKeyOf, type GuestRequest } from '../answer.ts';
-import { guestLimits } from '../limits.ts';
-import type { Receipt, ReceivedRequest, RequestState, SheetContent, Slot } from '../view.ts';
-import type { SignedAnswer } from '../sealed-answer.ts';
+import { nodeHashOf, requestKeyOf, type GuestRequest } from '../../services/guest-links/answer.ts';
+import { guestLimits } from '../../services/guest-links/limits.ts';
+import type {
+  Receipt,
+  ReceivedRequest,
+  RequestState,
+  SheetContent,
+  Slot,
+} from '../../services/guest-links/view.ts';
+import type { SignedAnswer } from '../../services/guest-links/encrypted-answer.ts';
 import {
   isRequestWithdrawn,
   isStored,
@@ -35,7 +46,7 @@ import {
   withdrawRequest,
 } from './guest-requests.ts';
 import { formerTitleIn, itemIdsOf, itemOf, type ViewLookup } from './items.ts';
-import { copyName, plainName, profileOf, readGuest, type Guest } from './records.ts';
+import { copyName, plainName, profileOf, readGuest, type Guest } from '../../services/guest-links/records.ts';
 import { expiryFinder, extents, windowOf, type Extent } from './sheet-window.ts';
 import type { Shown } from './views.ts';
 import {
@@ -43,7 +54,7 @@ import {
   slotValues,
   type Declaring,
   type GuestSlotValueKey,
-} from '../../bookings/slot-values.ts';
+} from '../../services/bookings/slot-values.ts';
 
 const limitPerGuest = (document: Document): number =>
   Math.min(limitOf(document) || Infinity, guestLimits.requestsPerGuest);

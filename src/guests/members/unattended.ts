@@ -1,18 +1,18 @@
 /** Serves a space that no screen shows: takes guests' answers in, decides if this device may, and publishes (GUEST19). */
 import { catalogueIdOf } from '../../base/ids.ts';
-import type { Decisions } from '../../bookings/booking-sheet.ts';
-import { DecisionRecord } from '../../replica/group/decision-record.ts';
+import type { Decisions } from '../../services/bookings/booking-sheet.ts';
+import { DecisionRecord } from '../../replica/raft-group/decision-record.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { BookingService, sheetsOf } from '../../space/services/bookings.ts';
 import { decidersOf } from '../../space/services/decisions.ts';
-import { GroupService } from '../../space/services/group.ts';
+import { GroupService } from '../../space/services/raft-group.ts';
 import type { MailboxService } from '../../space/services/mailbox.ts';
 import { NamesService } from '../../space/services/names.ts';
 import { within } from '../../space/until.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { inboxTokenOf } from '../keys.ts';
-import { liveLinks } from './links.ts';
-import { readGuests } from './records.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { inboxTokenOf } from '../../services/guest-links/keys.ts';
+import { liveLinks } from '../../services/guest-links/links.ts';
+import { readGuests } from '../../services/guest-links/records.ts';
 import { serveGuests } from './serve.ts';
 import { linkKeysOf } from './views.ts';
 

@@ -1,14 +1,14 @@
 /** From a link's entry and its document to the view. Only what is named here and in poll.ts and sheet.ts is published (GUEST1). */
 import { fromHex, toHex } from '../../base/bytes.ts';
-import type { Decisions } from '../../bookings/booking-sheet.ts';
+import type { Decisions } from '../../services/bookings/booking-sheet.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { Curves } from '../../sync/locks/curves.ts';
+import type { Curves } from '../../sync/access/curves.ts';
 import { cleanTitle } from '../../base/values.ts';
 import { isAnswerableKind } from '../../base/document-kinds.ts';
 import { assertNever } from '../../base/assert.ts';
 import type { Directory } from '../../workspace/model/people.ts';
-import { derive, subjectOf, type LinkKeys } from '../keys.ts';
-import { guestLimits } from '../limits.ts';
+import { derive, subjectOf, type LinkKeys } from '../../services/guest-links/keys.ts';
+import { guestLimits } from '../../services/guest-links/limits.ts';
 import {
   fits,
   membersReceiptKey,
@@ -17,11 +17,11 @@ import {
   type PageNode,
   type Receipt,
   type View,
-} from '../view.ts';
+} from '../../services/guest-links/view.ts';
 import { withoutInvitations } from './invitations.ts';
-import { entryOf, type GuestLink } from './links.ts';
+import { entryOf, type GuestLink } from '../../services/guest-links/links.ts';
 import { showPoll } from './poll.ts';
-import { hasRoom, readGuests, type Guest } from './records.ts';
+import { hasRoom, readGuests, type Guest } from '../../services/guest-links/records.ts';
 import { showSheet } from './sheet.ts';
 
 export interface Shown {

@@ -3,9 +3,9 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { SheetReply } from '../../base/sheet-reply.ts';
 import { isOverlapping } from '../../base/time-span.ts';
 import type { GuestClient } from '../client.ts';
-import { guestLimits } from '../limits.ts';
+import { guestLimits } from '../../services/guest-links/limits.ts';
 import { stands } from '../person.ts';
-import type { SheetContent, Slot, View } from '../view.ts';
+import type { SheetContent, Slot, View } from '../../services/guest-links/view.ts';
 import { titleOf } from './dates.ts';
 import { choices, showDialog, slotHead } from './dialog.ts';
 import { icons } from './icons.ts';
@@ -13,7 +13,7 @@ import { placesOf, type Offer } from './offers.ts';
 import { nameField, nameOf } from './people.ts';
 import { peopleIn } from './sheet.ts';
 import { slotOf } from './slots.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** For all of this browser's people, since one parent goes to each child's talk. */
 function warningsOf(client: GuestClient, content: SheetContent, slot: Slot): string[] {

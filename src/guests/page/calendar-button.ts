@@ -1,12 +1,12 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { saveFile } from '../../ui/save-file.ts';
-import { nodeHashOf } from '../answer.ts';
+import { nodeHashOf } from '../../services/guest-links/answer.ts';
 import { calendarOf } from '../calendar.ts';
-import type { Item, View } from '../view.ts';
+import type { Item, View } from '../../services/guest-links/view.ts';
 import type { GuestClient } from '../client.ts';
 import { icons } from './icons.ts';
 import { personalLinks, storageRisk } from './personal-links.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /**
  * Undefined for an item without a time. A slot keeps its UID when it moves, so a calendar can replace it. The file

@@ -3,8 +3,8 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { cityOf, viewerZone, wallTime, type TimeSpan } from '../../base/time-span.ts';
 import { agoOf, clockOf, formatDate, formatRange, formatShortRange } from '../../ui/format.ts';
 import { wholeDay } from '../../ui/wall-dates.ts';
-import type { Item } from '../view.ts';
-import { words } from './words.ts';
+import type { Item } from '../../services/guest-links/view.ts';
+import { words } from './strings.ts';
 
 const ownZone = viewerZone();
 const hours = { hour: 'numeric', minute: '2-digit' } as const;

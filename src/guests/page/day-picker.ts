@@ -6,7 +6,7 @@ import { dateOf, dayName, daysName, isThisYear } from './dates.ts';
 import { icons } from './icons.ts';
 import type { Offer } from './offers.ts';
 import { isByDay, openingDay, periodsOf, slotsIn, type Day, type Period } from './periods.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** More tabs than this have room only for a weekday and a number. */
 const wideTabsMax = 3;

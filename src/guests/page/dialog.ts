@@ -1,10 +1,10 @@
 /** The modal questions of the guests' page. On a phone they rise from the bottom. */
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { followKeyboard } from '../../ui/follow-keyboard.ts';
-import type { Item } from '../view.ts';
+import type { Item } from '../../services/guest-links/view.ts';
 import { badgeOf, timeOf, titleOf } from './dates.ts';
 import { icons } from './icons.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 const close = ({ target }: Event): void => (target as Element).closest('dialog')?.close();
 

@@ -1,6 +1,6 @@
 /** The top of a poll's or a sheet's page: who invites, to what, and their own words about it. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Invitation } from '../view.ts';
+import type { Invitation } from '../../services/guest-links/view.ts';
 import { descriptionOf } from './page.ts';
 
 /** The first letters of two words, or the first two of one. */

@@ -10,7 +10,7 @@ import {
   pickLanguage,
 } from '../../ui/language.ts';
 import { icons } from './icons.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** GUEST26. Most browsers list English after any other language, so there it comes after the organiser's. */
 export function startingLanguage(

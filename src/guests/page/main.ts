@@ -1,15 +1,15 @@
 /** The page behind a guest link. It opens no replica, no socket and no database. */
 import { aesGcm } from '../../space/web/aes-gcm.ts';
 import { requestOf } from '../../space/web/mailbox-http.ts';
-import { nobleCurves } from '../../sync/locks/noble-curves.ts';
+import { nobleCurves } from '../../sync/access/noble-curves.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { showAtField, watchLengthLimits } from '../../ui/length-limit.ts';
 import { GuestClient, type GuestPorts } from '../client.ts';
-import { decodeFragment } from '../keys.ts';
-import type { Host } from '../parts.ts';
+import { decodeFragment } from '../../services/guest-links/keys.ts';
+import type { Host } from '../../services/guest-links/parts.ts';
 import { GuestScreen, showMessage } from './screen.ts';
-import { words } from './words.ts';
-import { ringUntilTaken } from '../../push/client.ts';
+import { words } from './strings.ts';
+import { ringUntilTaken } from '../../services/push/client.ts';
 import '../../ui/tokens.css';
 import '../../ui/fonts.css';
 import './guest.css';

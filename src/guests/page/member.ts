@@ -1,4 +1,4 @@
-import { subjectOf } from '../keys.ts';
+import { subjectOf } from '../../services/guest-links/keys.ts';
 import { ownDocumentsPrefix } from '../own-documents.ts';
 
 /** The address of the view's document in the app, if this browser has it. */

@@ -1,9 +1,9 @@
 /** What a sheet offers to the person whom the page shows. */
 import type { GuestClient } from '../client.ts';
 import { isOnWaitingList, stands, type ShownRequest } from '../person.ts';
-import type { SheetContent, Slot } from '../view.ts';
+import type { SheetContent, Slot } from '../../services/guest-links/view.ts';
 import { isComing, isFor } from './slots.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 export interface Offer {
   readonly slot: Slot;

@@ -1,18 +1,18 @@
 /** The top of a sheet's page: what each of this browser's people has asked for, and what has changed. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { withLocalDates } from '../../ui/wall-dates.ts';
-import { nodeHashOf } from '../answer.ts';
+import { nodeHashOf } from '../../services/guest-links/answer.ts';
 import type { GuestClient } from '../client.ts';
 import { forecastOf } from '../forecast.ts';
 import { isOnWaitingList, stands, type GuestPerson, type ShownRequest } from '../person.ts';
-import type { SheetContent, Slot, View } from '../view.ts';
+import type { SheetContent, Slot, View } from '../../services/guest-links/view.ts';
 import { badgeOf, timeOf, titleOf } from './dates.ts';
 import { showDialog, slotHead } from './dialog.ts';
 import { icons } from './icons.ts';
 import { nameOf } from './people.ts';
 import { isComing, slotOf } from './slots.ts';
 import { stateLine, stateMark, stateOf, toneOf } from './state-line.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 export interface Booking {
   readonly person: GuestPerson;

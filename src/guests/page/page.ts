@@ -2,7 +2,7 @@
 import { html, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { safeHref } from '../../workspace/export/safe-href.ts';
-import type { PageNode } from '../view.ts';
+import type { PageNode } from '../../services/guest-links/view.ts';
 import { withAddresses } from '../../workspace/export/bare-address.ts';
 
 const blocks = /^(?:h[1-6]|p|ul|ol|blockquote|pre|div|table)$/;

@@ -1,13 +1,13 @@
 /** For a browser that answers for several people (GUEST14). */
 import { html, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { cleanGuestName, isSameName } from '../answer.ts';
-import { guestLimits } from '../limits.ts';
+import { cleanGuestName, isSameName } from '../../services/guest-links/answer.ts';
+import { guestLimits } from '../../services/guest-links/limits.ts';
 import { icons } from './icons.ts';
 import type { GuestClient } from '../client.ts';
 import type { GuestPerson } from '../person.ts';
 import { choices, showDialog } from './dialog.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** A browser forgets names when a link ends. */
 export const nameOf = ({ people }: GuestClient, person: GuestPerson): string =>

@@ -5,7 +5,7 @@ import type { GuestClient } from '../client.ts';
 import type { GuestPerson } from '../person.ts';
 import { icons } from './icons.ts';
 import { nameOf } from './people.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** How this browser may lose a guest's key. Undefined for one that keeps its storage. */
 export function storageRisk(): 'inApp' | 'week' | undefined {

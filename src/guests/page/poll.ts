@@ -1,11 +1,11 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import type { GuestAnswer, GuestReply } from '../answer.ts';
-import type { PollContent, View } from '../view.ts';
+import type { GuestAnswer, GuestReply } from '../../services/guest-links/answer.ts';
+import type { PollContent, View } from '../../services/guest-links/view.ts';
 import type { GuestClient } from '../client.ts';
 import { icons } from './icons.ts';
 import { badgeOf, timeOf, titleOf, zoneNote } from './dates.ts';
-import { words, shownName } from './words.ts';
+import { words, shownName } from './strings.ts';
 import { calendarButton } from './calendar-button.ts';
 import { withLocalDates } from '../../ui/wall-dates.ts';
 

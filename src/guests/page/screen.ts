@@ -1,11 +1,11 @@
 /** The guests' page: its parts in their order, and what a guest does with them. */
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { pageLanguage } from '../../ui/language.ts';
-import { cleanGuestName } from '../answer.ts';
+import { cleanGuestName } from '../../services/guest-links/answer.ts';
 import type { GuestClient } from '../client.ts';
 import type { Draft } from '../draft.ts';
 import type { GuestPerson } from '../person.ts';
-import type { PollContent, SheetContent, Slot, View } from '../view.ts';
+import type { PollContent, SheetContent, Slot, View } from '../../services/guest-links/view.ts';
 import { askBeforeBooking, askBeforeCancelling } from './booking-questions.ts';
 import { calendarButton } from './calendar-button.ts';
 import { ageOf, titleOf } from './dates.ts';
@@ -22,7 +22,7 @@ import { pollNewsOf, pollOf } from './poll.ts';
 import { sheetOf } from './sheet.ts';
 import { isFor } from './slots.ts';
 import { stateLine, stateOf } from './state-line.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 export function showMessage(root: HTMLElement, message: string): void {
   document.title = 'Peerloom';

@@ -4,13 +4,13 @@ import { repeat } from 'lit/directives/repeat.js';
 import { formatDate } from '../../ui/format.ts';
 import { pageLanguage } from '../../ui/language.ts';
 import { wholeDay } from '../../ui/wall-dates.ts';
-import type { SheetContent, Slot } from '../view.ts';
+import type { SheetContent, Slot } from '../../services/guest-links/view.ts';
 import { dayName, isElsewhere, timeOf, timeTextOf, titleOf, zoneNote } from './dates.ts';
 import type { DayPicker } from './day-picker.ts';
 import { placesOf, type Offer } from './offers.ts';
 import { groupBy } from './periods.ts';
 import { briefLabelOf, stateMark, stateOf } from './state-line.ts';
-import { shownName, words } from './words.ts';
+import { shownName, words } from './strings.ts';
 
 /** A group with more times than this gets narrower buttons. */
 const wideTimesMax = 8;

@@ -1,6 +1,6 @@
-import { nodeHashOf } from '../answer.ts';
+import { nodeHashOf } from '../../services/guest-links/answer.ts';
 import type { ShownRequest } from '../person.ts';
-import type { SheetContent, Slot } from '../view.ts';
+import type { SheetContent, Slot } from '../../services/guest-links/view.ts';
 
 export const isFor = ({ shownAs, item }: ShownRequest, { id }: Slot): boolean =>
   nodeHashOf(shownAs ?? item) === nodeHashOf(id);

@@ -2,7 +2,7 @@
 import { html, type TemplateResult } from 'lit';
 import { isOnWaitingList, type ShownRequest } from '../person.ts';
 import { icons } from './icons.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 export type State = keyof ReturnType<typeof words>['states'];
 

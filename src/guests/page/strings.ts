@@ -1,6 +1,6 @@
 /** What the guests' page says. Its catalogue holds only `guestPage.*` and `format.*`. */
 import { numberOf } from '../../ui/format.ts';
-import { guestLimits } from '../limits.ts';
+import { guestLimits } from '../../services/guest-links/limits.ts';
 import { pageLanguage } from '../../ui/language.ts';
 import { rich, t, type Tag } from '../../ui/messages.ts';
 

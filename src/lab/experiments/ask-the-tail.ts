@@ -71,7 +71,7 @@ export const story: Story = {
     paper:
       'Van Renesse and Schneider, *Chain Replication for Supporting High Throughput and Availability*, 2004; Terrace and Freedman, *Object Storage on CRAQ*, 2009.',
     usedIn: library,
-    source: 'src/replication/primary-backup/requests.ts',
+    source: 'src/toolkit/replication/primary-backup/requests.ts',
   },
   tries: [
     {

@@ -1,6 +1,6 @@
-import type { Settings, Step } from '../../experiment/experiment.ts';
-import type { Span } from '../../experiment/picture.ts';
-import type { Recording } from '../../experiment/recording.ts';
+import type { Settings, Step } from '../../recording/experiment.ts';
+import type { Span } from '../../recording/picture.ts';
+import type { Recording } from '../../recording/recording.ts';
 import type { Change, Comparison, Expectation, Story } from '../story.ts';
 import { ask } from './ask.ts';
 import { finalRows, library, replicated } from './replicated.ts';
@@ -119,7 +119,7 @@ export const story: Story = {
     paper:
       'Gilbert and Lynch, *Brewer’s Conjecture*, 2002; Abadi, *Consistency Tradeoffs in Modern Distributed Database System Design*, 2012.',
     usedIn: `${library} In the app, pages choose availability and bookings choose consistency.`,
-    source: 'src/replication/README.md',
+    source: 'src/toolkit/replication/README.md',
   },
   tries: [
     {

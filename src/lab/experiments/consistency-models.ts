@@ -1,4 +1,4 @@
-import type { Step } from '../../experiment/experiment.ts';
+import type { Step } from '../../recording/experiment.ts';
 import type { Change, Expectation, Story } from '../story.ts';
 import { ask } from './ask.ts';
 import { separations, type Separation } from './model-map.ts';
@@ -93,7 +93,7 @@ export const story: Story = {
     paper: 'Biswas and Enea, *On the Complexity of Checking Transactional Consistency*, 2019.',
     usedIn:
       'Documents are causal. space.store is strict serializable, and its session tokens give the four guarantees.',
-    source: 'src/consistency/transactions/axioms.ts',
+    source: 'src/toolkit/consistency/transactions/axioms.ts',
   },
   tries: Object.values<Separation>(separations).map(separation => ({
     title: separation.title,

@@ -1,4 +1,4 @@
-import type { Belief, Rules } from '../../experiment/experiment.ts';
+import type { Belief, Rules } from '../../recording/experiment.ts';
 import type { Change, Comparison, Story } from '../story.ts';
 import { endsReading, endsTold, endsWith } from './expectations.ts';
 import { byAuthor, byDevice } from './views.ts';

@@ -1,7 +1,7 @@
 /** What a story can expect of its run. */
-import type { DeviceIndex } from '../../experiment/experiment.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
 import type { Expectation } from '../story.ts';
-import type { Booking, Knot, KnotKind, Recording } from '../../experiment/recording.ts';
+import type { Booking, Knot, KnotKind, Recording } from '../../recording/recording.ts';
 
 interface Sought {
   readonly device: DeviceIndex;

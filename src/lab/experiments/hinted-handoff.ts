@@ -57,7 +57,7 @@ export const story: Story = {
       'This is **hinted handoff**. A **sloppy quorum** accepts writes while homes are away, but R + W > N then no longer prevents stale reads.',
     paper: dynamo,
     usedIn: library,
-    source: 'src/replication/quorum/hints.ts',
+    source: 'src/toolkit/replication/quorum/hints.ts',
   },
   tries: [
     {

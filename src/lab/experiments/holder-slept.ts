@@ -1,5 +1,5 @@
-import type { Cell } from '../../experiment/picture.ts';
-import type { Recording } from '../../experiment/recording.ts';
+import type { Cell } from '../../recording/picture.ts';
+import type { Recording } from '../../recording/recording.ts';
 import type { Story } from '../story.ts';
 import { endsReading, endsWith, isEver } from './expectations.ts';
 import { alertOf, byAuthor, byDevice } from './views.ts';

@@ -67,7 +67,7 @@ export const story: Story = {
     paper:
       'Eswaran and others, *The Notions of Consistency and Predicate Locks*, 1976; Cahill, Röhm and Fekete, *Serializable Isolation for Snapshot Databases*, 2008.',
     usedIn: 'In the library only. A space’s store checks a transaction’s reads when it commits.',
-    source: 'src/consistency/schedulers/two-phase-locking.ts',
+    source: 'src/toolkit/consistency/schedulers/two-phase-locking.ts',
   },
   tries: [
     {

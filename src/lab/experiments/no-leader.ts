@@ -1,4 +1,4 @@
-import type { Recording } from '../../experiment/recording.ts';
+import type { Recording } from '../../recording/recording.ts';
 import type { Story } from '../story.ts';
 import { confirms, endsTold } from './expectations.ts';
 import { acceptors } from './views.ts';

@@ -82,7 +82,7 @@ export const story: Story = {
     paper:
       'Gifford, *Weighted Voting for Replicated Data*, 1979; Bailis et al., *Probabilistically Bounded Staleness*, 2012.',
     usedIn: library,
-    source: 'src/replication/quorum/coordinator.ts',
+    source: 'src/toolkit/replication/quorum/coordinator.ts',
   },
   tries: [
     {

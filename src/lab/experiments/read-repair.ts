@@ -67,7 +67,7 @@ export const story: Story = {
       'This is **read repair**. It heals only keys that somebody reads; the others need hints or Merkle trees.',
     paper: `${dynamo} Preguiça et al., *Dotted Version Vectors*, 2010.`,
     usedIn: library,
-    source: 'src/replication/quorum/read-repair.ts',
+    source: 'src/toolkit/replication/quorum/read-repair.ts',
   },
   tries: [
     {

@@ -1,6 +1,6 @@
 /** What the stories on `protocols/replication.ts` share. */
-import type { Experiment, Settings, Step } from '../../experiment/experiment.ts';
-import type { Recording } from '../../experiment/recording.ts';
+import type { Experiment, Settings, Step } from '../../recording/experiment.ts';
+import type { Recording } from '../../recording/recording.ts';
 import type { Expectation } from '../story.ts';
 
 const defaults = { n: 3, r: 2, w: 2, regions: 1, repair: 'on', latency: 0, lag: 0 };

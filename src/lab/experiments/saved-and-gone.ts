@@ -1,4 +1,4 @@
-import type { Step } from '../../experiment/experiment.ts';
+import type { Step } from '../../recording/experiment.ts';
 import type { Story } from '../story.ts';
 import { ask } from './ask.ts';
 import { endsWith } from './expectations.ts';
@@ -67,7 +67,7 @@ export const story: Story = {
       'This is **primary-backup replication**. An **asynchronous** primary is fast and can lose its last writes; a **synchronous** one waits for its backups.',
     paper: 'Alsberg and Day, *A Principle for Resilient Sharing of Distributed Resources*, 1976.',
     usedIn: `${library} Pages are replicated asynchronously too, but they merge, so nothing is discarded.`,
-    source: 'src/replication/primary-backup/service.ts',
+    source: 'src/toolkit/replication/primary-backup/service.ts',
   },
   tries: [
     {

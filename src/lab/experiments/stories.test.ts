@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { isPlayedAlike, linkTo, openLink } from '../../experiment/link.ts';
-import { readExperiment } from '../../experiment/read-experiment.ts';
-import { Timeline } from '../../loom/timeline.ts';
+import { isPlayedAlike, linkTo, openLink } from '../../recording/link.ts';
+import { readExperiment } from '../../recording/read-experiment.ts';
+import { Timeline } from '../../recording/diagram/timeline.ts';
 import { highlightedIn } from '../page/guide.ts';
 import { search } from '../search.ts';
 import { changed, scenesOf } from '../story.ts';

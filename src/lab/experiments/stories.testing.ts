@@ -2,8 +2,8 @@
  * What every engine must play of the experiments that ship. When the code that they run does other
  * things, the hashes change.
  */
-import type { Experiment, Step } from '../../experiment/experiment.ts';
-import type { Recording } from '../../experiment/recording.ts';
+import type { Experiment, Step } from '../../recording/experiment.ts';
+import type { Recording } from '../../recording/recording.ts';
 import type { Story } from '../story.ts';
 import { playAny } from '../world/play-any.ts';
 import { stories } from './stories.ts';

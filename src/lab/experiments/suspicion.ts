@@ -1,7 +1,7 @@
-import type { Span } from '../../experiment/picture.ts';
-import type { Timeline } from '../../loom/timeline.ts';
-import type { DeviceIndex } from '../../experiment/experiment.ts';
-import type { Recording } from '../../experiment/recording.ts';
+import type { Span } from '../../recording/picture.ts';
+import type { Timeline } from '../../recording/diagram/timeline.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
+import type { Recording } from '../../recording/recording.ts';
 import type { Story } from '../story.ts';
 import { isEver } from './expectations.ts';
 import { byDevice } from './views.ts';

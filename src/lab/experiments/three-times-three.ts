@@ -1,4 +1,4 @@
-import type { Recording } from '../../experiment/recording.ts';
+import type { Recording } from '../../recording/recording.ts';
 import type { Story } from '../story.ts';
 import { endsTold, ownersBy } from './expectations.ts';
 import { majorities } from './views.ts';
@@ -71,7 +71,7 @@ export const story: Story = {
     paper:
       'Gilbert and Lynch, *Brewer’s Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services*, 2002.',
     usedIn: 'Both choices. Bookings stay consistent and wait. Pages stay available and merge later.',
-    source: 'src/replica/group/group.ts',
+    source: 'src/replica/raft-group/raft-group.ts',
   },
   tries: [
     {

@@ -1,4 +1,4 @@
-import type { Step } from '../../experiment/experiment.ts';
+import type { Step } from '../../recording/experiment.ts';
 import type { Story } from '../story.ts';
 import { ask } from './ask.ts';
 import { endsWith } from './expectations.ts';

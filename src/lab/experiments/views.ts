@@ -1,8 +1,8 @@
 /** Pictures for experiments on whole replicas or consensus engines, read from what each device knows. */
-import type { DeviceIndex } from '../../experiment/experiment.ts';
-import type { Badge, Cell, GraphBlock, Span, TableBlock } from '../../experiment/picture.ts';
-import type { Knowledge } from '../../experiment/recording.ts';
-import type { Timeline } from '../../loom/timeline.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
+import type { Badge, Cell, GraphBlock, Span, TableBlock } from '../../recording/picture.ts';
+import type { Knowledge } from '../../recording/recording.ts';
+import type { Timeline } from '../../recording/diagram/timeline.ts';
 import type { View } from '../story.ts';
 
 const nothing: Span = { text: '–', tone: 'muted' };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Step } from '../../experiment/experiment.ts';
+import type { Step } from '../../recording/experiment.ts';
 import { branched, playStory, storyOf } from './stories.testing.ts';
 
 const [ana, cleo] = [0, 2];

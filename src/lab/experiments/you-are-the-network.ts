@@ -1,4 +1,4 @@
-import type { DeviceIndex, Step } from '../../experiment/experiment.ts';
+import type { DeviceIndex, Step } from '../../recording/experiment.ts';
 import type { Change, Story } from '../story.ts';
 import { ownersBy } from './expectations.ts';
 import { acceptors } from './views.ts';

@@ -3,7 +3,7 @@
  * Worker of its own (scripts/lab/planting.ts has how): others have shipped them, or papers warn of
  * them.
  */
-import type { Prose } from '../../experiment/experiment.ts';
+import type { Prose } from '../../recording/experiment.ts';
 
 export interface Bug {
   /** As the simulator's tests know it: scripts/plants/by-scenario.mjs. */

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../experiment/experiment.ts';
+import type { Experiment } from '../../recording/experiment.ts';
 
 export const place = '10 o’clock';
 

@@ -3,8 +3,8 @@
  * played until a verdict says no. Then steps are left out, many at once at first, for as long as it
  * still says no (Zeller's ddmin, 1999).
  */
-import type { Experiment, Step } from '../../experiment/experiment.ts';
-import type { Recording, Verdict } from '../../experiment/recording.ts';
+import type { Experiment, Step } from '../../recording/experiment.ts';
+import type { Recording, Verdict } from '../../recording/recording.ts';
 import { scheduleOf } from './schedule.ts';
 
 /** So far one still sees what came of it. */

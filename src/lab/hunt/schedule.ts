@@ -7,7 +7,7 @@
  * a row, which a mixture of all seldom has (swarm testing: Groce and others 2012).
  */
 import { SeededRandom } from '../../base/random.ts';
-import type { Action, DeviceIndex, Experiment, Step } from '../../experiment/experiment.ts';
+import type { Action, DeviceIndex, Experiment, Step } from '../../recording/experiment.ts';
 import { ground, place } from './ground.ts';
 
 const beginsMs = 4000;

@@ -3,7 +3,7 @@
  * it has found a schedule that shows the bug. Who no longer wants that ends the Worker.
  */
 import { answerWith } from '../answer.ts';
-import type { PlayRequest } from '../../experiment/recording.ts';
+import type { PlayRequest } from '../../recording/recording.ts';
 import { Standby } from '../standby.ts';
 import { play } from '../world/play.ts';
 import { hunt, type Found, type Progress } from './hunt.ts';

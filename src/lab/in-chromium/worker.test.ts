@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { storyHashes, storyOf } from '../experiments/stories.testing.ts';
-import type { PlayAnswer, PlayRequest, StandRequest } from '../../experiment/recording.ts';
+import type { PlayAnswer, PlayRequest, StandRequest } from '../../recording/recording.ts';
 
 let worker: Worker;
 beforeEach(() => {

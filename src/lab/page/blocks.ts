@@ -1,4 +1,4 @@
-/** Draws the blocks of `experiment/picture.ts`. Their styles are in `lab-panel.styles.ts`. */
+/** Draws the blocks of `recording/picture.ts`. Their styles are in `lab-panel.styles.ts`. */
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import type {
   Axis,
@@ -8,7 +8,7 @@ import type {
   GraphBlock,
   Span,
   TableBlock,
-} from '../../experiment/picture.ts';
+} from '../../recording/picture.ts';
 import { hueClass } from '../../base/hue-class.ts';
 
 const widthPx = 300;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Writing } from '../../experiment/recording.ts';
+import type { Writing } from '../../recording/recording.ts';
 import { clockNames, placedBy } from './clock-orders.ts';
 
 /** Ana’s clock is a minute ahead; Bo answers her, and Cleo writes without having read either. */

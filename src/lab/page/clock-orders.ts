@@ -2,7 +2,7 @@
  * The same writings, in the order that each kind of clock gives them. Only the vector knows which
  * had read which; it tells where another clock is wrong. Pure.
  */
-import type { Writing } from '../../experiment/recording.ts';
+import type { Writing } from '../../recording/recording.ts';
 
 export const clockNames = ['wall clock', 'Lamport', 'hybrid', 'vector'] as const;
 export type ClockName = (typeof clockNames)[number];

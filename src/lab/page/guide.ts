@@ -2,9 +2,9 @@
  * Where a reader is in a story, and whether the stage still shows what the text says. The column
  * beside the map and the projector view both read from here.
  */
-import type { Experiment, Step } from '../../experiment/experiment.ts';
-import type { Message } from '../../experiment/recording.ts';
-import type { Timeline } from '../../loom/timeline.ts';
+import type { Experiment, Step } from '../../recording/experiment.ts';
+import type { Message } from '../../recording/recording.ts';
+import type { Timeline } from '../../recording/diagram/timeline.ts';
 import { changed, isSame, scenesOf, type Scene, type Story, type Try } from '../story.ts';
 import type { Stage } from './stage.ts';
 

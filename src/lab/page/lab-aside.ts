@@ -2,7 +2,7 @@
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
-import type { DeviceIndex } from '../../experiment/experiment.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
 import type { Control, View } from '../story.ts';
 import './lab-device.ts';
 import './lab-knowledge.ts';

@@ -4,10 +4,10 @@ import '../../ui/fonts.css';
 import '../../ui/tokens.css';
 import { accessibilityFaults } from '../../app/testing/axe.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
-import type { Recording } from '../../experiment/recording.ts';
+import type { Recording } from '../../recording/recording.ts';
 import './lab-clocks.ts';
 import { recording } from './recording.testing.ts';
-import { Timeline } from '../../loom/timeline.ts';
+import { Timeline } from '../../recording/diagram/timeline.ts';
 
 const root = screenForEach();
 

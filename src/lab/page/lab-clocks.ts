@@ -6,10 +6,10 @@ import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { base, hues } from '../../ui/base.styles.ts';
 import { hueClass } from '../../base/hue-class.ts';
-import type { Writing } from '../../experiment/recording.ts';
+import type { Writing } from '../../recording/recording.ts';
 import { clockNames, placedBy, type ClockName } from './clock-orders.ts';
-import type { Timeline } from '../../loom/timeline.ts';
-import { clockMeanings } from '../../loom/words.ts';
+import type { Timeline } from '../../recording/diagram/timeline.ts';
+import { clockMeanings } from '../../recording/diagram/label-text.ts';
 
 @customElement('lab-clocks')
 export class LabClocks extends LitElement {

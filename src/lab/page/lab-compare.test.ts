@@ -5,7 +5,7 @@ import '../../ui/tokens.css';
 import { accessibilityFaults } from '../../app/testing/axe.ts';
 import { focused } from '../../app/testing/focus.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
-import type { Experiment } from '../../experiment/experiment.ts';
+import type { Experiment } from '../../recording/experiment.ts';
 import { playGroup } from '../world/engines/play.ts';
 import './lab-compare.ts';
 

@@ -9,13 +9,13 @@ import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { bytesOf, duration } from '../../ui/format.ts';
 import { tell } from '../../ui/tell.ts';
-import { engineNames, type EngineName } from '../../experiment/engine-rules.ts';
-import type { Experiment } from '../../experiment/experiment.ts';
+import { engineNames, type EngineName } from '../../recording/engine-rules.ts';
+import type { Experiment } from '../../recording/experiment.ts';
 import { figureNames, figuresOf, type Figure, type FigureName } from '../figures.ts';
-import type { Recording } from '../../experiment/recording.ts';
+import type { Recording } from '../../recording/recording.ts';
 import type { Play } from './stage.ts';
 import { styles } from './lab-compare.styles.ts';
-import { engineWords, secondsOf } from '../../loom/words.ts';
+import { engineWords, secondsOf } from '../../recording/diagram/label-text.ts';
 import { errorMessage } from '../../base/errors.ts';
 
 type Played =

@@ -10,11 +10,11 @@ import { tell } from '../../ui/tell.ts';
 import '../../ui/ws-menu.ts';
 import type { MenuItem } from '../../ui/ws-menu.ts';
 import { changesBetween } from '../../replica/documents/changes-between.ts';
-import type { Action, DeviceIndex } from '../../experiment/experiment.ts';
-import type { Booking } from '../../experiment/recording.ts';
+import type { Action, DeviceIndex } from '../../recording/experiment.ts';
+import type { Booking } from '../../recording/recording.ts';
 import { styles } from './lab-device.styles.ts';
-import type { Timeline } from '../../loom/timeline.ts';
-import { linkWords } from '../../loom/words.ts';
+import type { Timeline } from '../../recording/diagram/timeline.ts';
+import { linkWords } from '../../recording/diagram/label-text.ts';
 
 const clockStepMs = 60_000;
 const chevron = icon(svg`<path d="m7 10 5 5 5-5"/>`);

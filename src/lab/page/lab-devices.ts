@@ -5,10 +5,10 @@ import { LitElement, css, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
-import type { DeviceIndex } from '../../experiment/experiment.ts';
-import type { LinkChange, MessageKind } from '../../experiment/recording.ts';
-import type { Timeline } from '../../loom/timeline.ts';
-import { linkWords, roleWords } from '../../loom/words.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
+import type { LinkChange, MessageKind } from '../../recording/recording.ts';
+import type { Timeline } from '../../recording/diagram/timeline.ts';
+import { linkWords, roleWords } from '../../recording/diagram/label-text.ts';
 
 @customElement('lab-devices')
 export class LabDevices extends LitElement {

@@ -5,7 +5,7 @@ import '../../ui/fonts.css';
 import '../../ui/tokens.css';
 import { accessibilityFaults } from '../../app/testing/axe.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
-import type { Experiment } from '../../experiment/experiment.ts';
+import type { Experiment } from '../../recording/experiment.ts';
 import { storyOf } from '../experiments/stories.testing.ts';
 import { playAny } from '../world/play-any.ts';
 import './lab-page.ts';

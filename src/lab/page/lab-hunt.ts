@@ -7,15 +7,15 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import '../../ui/ws-switch.ts';
-import type { Experiment, Rules } from '../../experiment/experiment.ts';
+import type { Experiment, Rules } from '../../recording/experiment.ts';
 import { bugs, type Bug } from '../hunt/bugs.ts';
 import type { Found, Progress } from '../hunt/hunt.ts';
 import { styles as storyStyles } from './lab-story.styles.ts';
 import { styles } from './lab-hunt.styles.ts';
-import { stepWords } from './step-words.ts';
+import { stepWords } from './step-text.ts';
 import type { StartHunt } from './lab-hunt-workers.ts';
 import { prose } from './prose.ts';
-import { secondsOf } from '../../loom/words.ts';
+import { secondsOf } from '../../recording/diagram/label-text.ts';
 
 type Hunt =
   | { readonly type: 'none' }

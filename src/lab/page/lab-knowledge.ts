@@ -6,11 +6,11 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { base, hues } from '../../ui/base.styles.ts';
 import { hueClass } from '../../base/hue-class.ts';
-import type { DeviceIndex } from '../../experiment/experiment.ts';
-import type { Knowledge, OwnWords } from '../../experiment/recording.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
+import type { Knowledge, OwnWords } from '../../recording/recording.ts';
 import { styles } from './lab-knowledge.styles.ts';
-import type { Timeline } from '../../loom/timeline.ts';
-import { bytesOf, meanings, roleWords, secondsOf, type Word } from '../../loom/words.ts';
+import type { Timeline } from '../../recording/diagram/timeline.ts';
+import { bytesOf, meanings, roleWords, secondsOf, type Word } from '../../recording/diagram/label-text.ts';
 
 /** It says so at this phi (src/membership). */
 const accusedAtPhi = 8;

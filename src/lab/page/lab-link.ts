@@ -5,9 +5,9 @@ import { LitElement, css, html, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
-import type { DeviceIndex, LinkState } from '../../experiment/experiment.ts';
-import type { Timeline } from '../../loom/timeline.ts';
-import { linkWords } from '../../loom/words.ts';
+import type { DeviceIndex, LinkState } from '../../recording/experiment.ts';
+import type { Timeline } from '../../recording/diagram/timeline.ts';
+import { linkWords } from '../../recording/diagram/label-text.ts';
 
 type Way = 'both' | 'there' | 'back';
 const states: readonly LinkState[] = ['whole', 'slow', 'lossy', 'cut', 'held'];

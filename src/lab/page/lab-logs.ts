@@ -2,7 +2,7 @@
 import { LitElement, css, html, nothing, unsafeCSS, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
-import type { Timeline } from '../../loom/timeline.ts';
+import type { Timeline } from '../../recording/diagram/timeline.ts';
 
 /** So many entries of a log fit side by side. */
 const columnsMax = 9;

@@ -10,17 +10,17 @@ import { base, hues } from '../../ui/base.styles.ts';
 import { hueClass } from '../../base/hue-class.ts';
 import { tell } from '../../ui/tell.ts';
 import { initialsOf } from '../../ui/names.ts';
-import type { Action, DeviceIndex } from '../../experiment/experiment.ts';
-import type { Badge } from '../../experiment/picture.ts';
+import type { Action, DeviceIndex } from '../../recording/experiment.ts';
+import type { Badge } from '../../recording/picture.ts';
 import type { View } from '../story.ts';
 import { arrowsOf } from './map-arrows.ts';
-import type { Booking, LinkChange, Message, MessageKind } from '../../experiment/recording.ts';
+import type { Booking, LinkChange, Message, MessageKind } from '../../recording/recording.ts';
 import { crowdMin, cutBetween, haveRoom, partedBy, placesOf, type PlacedDevice } from './map-layout.ts';
-import { between, distance, distanceToLine, type Point } from '../../loom/geometry.ts';
+import { between, distance, distanceToLine, type Point } from '../../recording/diagram/geometry.ts';
 import { styles } from './lab-map.styles.ts';
-import { SizeController } from '../../loom/size-controller.ts';
-import type { Flight, Timeline } from '../../loom/timeline.ts';
-import { bookingWords, linkWords, roleWords, secondsOf } from '../../loom/words.ts';
+import { SizeController } from '../../recording/diagram/size-controller.ts';
+import type { Flight, Timeline } from '../../recording/diagram/timeline.ts';
+import { bookingWords, linkWords, roleWords, secondsOf } from '../../recording/diagram/label-text.ts';
 
 /** Less is a click. */
 const strokeMinPx = 12;

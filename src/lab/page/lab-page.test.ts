@@ -5,7 +5,7 @@ import '../../ui/tokens.css';
 import { accessibilityFaults, faultsInTheme } from '../../app/testing/axe.ts';
 import { focused } from '../../app/testing/focus.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
-import type { Experiment } from '../../experiment/experiment.ts';
+import type { Experiment } from '../../recording/experiment.ts';
 import type { Story } from '../story.ts';
 import './lab-page.ts';
 import { experiment, recording } from './recording.testing.ts';

@@ -1,10 +1,10 @@
 /** The side panel: the picture of what an experiment is about, from the blocks of `picture.ts`. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import type { Timeline } from '../../loom/timeline.ts';
+import type { Timeline } from '../../recording/diagram/timeline.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
-import type { Cell } from '../../experiment/picture.ts';
+import type { Cell } from '../../recording/picture.ts';
 import { changed, isSame, type Comparison, type Control, type PanelItem, type View } from '../story.ts';
 import { bars, cell, chart, graph, table } from './blocks.ts';
 import './lab-clocks.ts';

@@ -6,7 +6,7 @@ import { LitElement, css, html, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
-import type { DeviceIndex } from '../../experiment/experiment.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
 
 @customElement('lab-part')
 export class LabPart extends LitElement {

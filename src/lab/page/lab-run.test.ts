@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { runBytesMax, type NodeRun } from '../../experiment/node-run.ts';
+import { runBytesMax, type NodeRun } from '../../recording/node-run.ts';
 import './lab-run.ts';
 
 const markup = '<img src="x">';

@@ -13,10 +13,10 @@ import {
   type NodeRun,
   type Note,
   type RunMessage,
-} from '../../experiment/node-run.ts';
-import '../../loom/lab-loom.ts';
-import { countUntil, Timeline, type Happening } from '../../loom/timeline.ts';
-import { secondsOf } from '../../loom/words.ts';
+} from '../../recording/node-run.ts';
+import '../../recording/diagram/lab-loom.ts';
+import { countUntil, Timeline, type Happening } from '../../recording/diagram/timeline.ts';
+import { secondsOf } from '../../recording/diagram/label-text.ts';
 import { base, brand } from '../../ui/base.styles.ts';
 import { mark, wordmark } from '../../ui/icons.ts';
 import { styles } from './lab-run.styles.ts';

@@ -3,10 +3,10 @@ import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { icons } from '../../ui/all-icons.ts';
-import type { Experiment, Step } from '../../experiment/experiment.ts';
-import { secondsOf } from '../../loom/words.ts';
+import type { Experiment, Step } from '../../recording/experiment.ts';
+import { secondsOf } from '../../recording/diagram/label-text.ts';
 import type { Stage } from './stage.ts';
-import { stepWords } from './step-words.ts';
+import { stepWords } from './step-text.ts';
 
 @customElement('lab-steps')
 export class LabSteps extends LitElement {

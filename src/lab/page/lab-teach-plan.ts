@@ -2,7 +2,7 @@
  * A lesson of ninety minutes, part by part. An alternative takes the same minutes as the part that it
  * replaces. Goals, questions and answers are the experiments' own.
  */
-import type { Prose } from '../../experiment/experiment.ts';
+import type { Prose } from '../../recording/experiment.ts';
 import type { Question, Story } from '../story.ts';
 import { bugOf } from '../hunt/bugs.ts';
 

@@ -2,8 +2,8 @@
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base, tones } from '../../ui/base.styles.ts';
-import { SizeController } from '../../loom/size-controller.ts';
-import { secondsOf } from '../../loom/words.ts';
+import { SizeController } from '../../recording/diagram/size-controller.ts';
+import { secondsOf } from '../../recording/diagram/label-text.ts';
 import type { View } from '../story.ts';
 import type { Guide } from './guide.ts';
 import './lab-map.ts';

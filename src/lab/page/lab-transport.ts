@@ -3,10 +3,10 @@ import { LitElement, html, nothing, svg, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { icon } from '../../ui/icons.ts';
-import type { MessageKind } from '../../experiment/recording.ts';
+import type { MessageKind } from '../../recording/recording.ts';
 import { styles } from './lab-transport.styles.ts';
 import { paces, type Stage } from './stage.ts';
-import { secondsOf } from '../../loom/words.ts';
+import { secondsOf } from '../../recording/diagram/label-text.ts';
 
 const icons = {
   back: icon(svg`<path d="M17 6l-8 6 8 6z" fill="currentColor"/><path d="M6 6v12"/>`),

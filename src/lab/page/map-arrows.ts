@@ -1,7 +1,7 @@
 /** The messages that a scene highlights, as labelled arrows on the map. */
 import { svg, type TemplateResult } from 'lit';
-import type { Message } from '../../experiment/recording.ts';
-import { between, distance, type Point, type Size } from '../../loom/geometry.ts';
+import type { Message } from '../../recording/recording.ts';
+import { between, distance, type Point, type Size } from '../../recording/diagram/geometry.ts';
 import { hueClass } from '../../base/hue-class.ts';
 import { haveRoom, type PlacedDevice } from './map-layout.ts';
 

@@ -3,9 +3,9 @@
  * in their order, the first on the left above, so that neighbours in the list are neighbours here,
  * and a split of such can be drawn as one line. Pure.
  */
-import type { DeviceIndex } from '../../experiment/experiment.ts';
-import { Labels, type Box } from '../../loom/labels.ts';
-import { between, distance, type Point, type Size } from '../../loom/geometry.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
+import { Labels, type Box } from '../../recording/diagram/labels.ts';
+import { between, distance, type Point, type Size } from '../../recording/diagram/geometry.ts';
 
 /** Where a device's words stand: outside of the ring, where no link runs, or above or below it. */
 export interface PlacedDevice extends Point {

@@ -1,6 +1,6 @@
 /** Text with `*emphasis*` and `**names**`, as the page shows it. */
 import { html, type TemplateResult } from 'lit';
-import type { Prose } from '../../experiment/experiment.ts';
+import type { Prose } from '../../recording/experiment.ts';
 
 export function prose(words: Prose): readonly (string | TemplateResult)[] {
   return words.split(/(\*\*[^*]+\*\*|\*[^*]+\*)/).map(part => {

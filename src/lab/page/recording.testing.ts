@@ -2,8 +2,8 @@
  * A small recording by hand, for tests of what shows one: five devices, of which Ana and Bo are cut
  * off after eight seconds; Cleo is elected, and both sides book ten o'clock.
  */
-import type { DeviceIndex, Experiment } from '../../experiment/experiment.ts';
-import type { Booking, Knowledge, LinkChange, Message, Recording } from '../../experiment/recording.ts';
+import type { DeviceIndex, Experiment } from '../../recording/experiment.ts';
+import type { Booking, Knowledge, LinkChange, Message, Recording } from '../../recording/recording.ts';
 
 export const experiment: Experiment = {
   version: 1,

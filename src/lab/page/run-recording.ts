@@ -1,6 +1,6 @@
 /** A student's run as the diagram draws it: a row for each node and service, and one for all clients. */
-import type { NodeRun, Note } from '../../experiment/node-run.ts';
-import type { Knot, Knowledge, Message, Recording } from '../../experiment/recording.ts';
+import type { NodeRun, Note } from '../../recording/node-run.ts';
+import type { Knot, Knowledge, Message, Recording } from '../../recording/recording.ts';
 
 /** A node's state is unknown. The diagram only needs to know that it runs. */
 const running: Omit<Knowledge, 'device'> = {

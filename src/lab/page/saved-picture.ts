@@ -1,8 +1,8 @@
 /** The Lab's pictures as files, for slides and papers. */
 import { saveFile } from '../../ui/save-file.ts';
-import type { LabLoom } from '../../loom/lab-loom.ts';
-import { LoomPicture } from '../../loom/loom-picture.ts';
-import { EverySlant } from '../../loom/loom-slants.ts';
+import type { LabLoom } from '../../recording/diagram/lab-loom.ts';
+import { LoomPicture } from '../../recording/diagram/diagram-picture.ts';
+import { EverySlant } from '../../recording/diagram/slants.ts';
 import { SvgCanvas } from './svg-canvas.ts';
 import { colourOf, svgElement } from './svg-elements.ts';
 import { svgOf } from './svg-of-element.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Experiment } from '../../experiment/experiment.ts';
-import type { Recording } from '../../experiment/recording.ts';
+import type { Experiment } from '../../recording/experiment.ts';
+import type { Recording } from '../../recording/recording.ts';
 import { recording } from './recording.testing.ts';
 import { Stage } from './stage.ts';
 

@@ -3,9 +3,9 @@
  * visitor does is a step at that moment, and the whole experiment is played again: there is no
  * other state, so a link has everything.
  */
-import type { Action, Experiment, Rules, Step } from '../../experiment/experiment.ts';
-import type { MessageKind, Recording } from '../../experiment/recording.ts';
-import { Timeline, type Happening, type PreviousRun } from '../../loom/timeline.ts';
+import type { Action, Experiment, Rules, Step } from '../../recording/experiment.ts';
+import type { MessageKind, Recording } from '../../recording/recording.ts';
+import { Timeline, type Happening, type PreviousRun } from '../../recording/diagram/timeline.ts';
 import { isSame } from '../story.ts';
 import { errorMessage } from '../../base/errors.ts';
 

@@ -5,8 +5,8 @@
 import { bugOf } from '../hunt/bugs.ts';
 import { ground } from '../hunt/ground.ts';
 import type { Entry, Story } from '../story.ts';
-import { linkTo, notPlayed, openLink, type OpenedLink } from '../../experiment/link.ts';
-import type { Recording } from '../../experiment/recording.ts';
+import { linkTo, notPlayed, openLink, type OpenedLink } from '../../recording/link.ts';
+import type { Recording } from '../../recording/recording.ts';
 import { addressIn } from './address.ts';
 import { startHunt } from './lab-hunt-workers.ts';
 import './lab-page.ts';

@@ -1,6 +1,6 @@
 /** A step in words, as one would do it by hand. */
-import type { Step } from '../../experiment/experiment.ts';
-import { linkWords } from '../../loom/words.ts';
+import type { Step } from '../../recording/experiment.ts';
+import { linkWords } from '../../recording/diagram/label-text.ts';
 
 export function stepWords(step: Step, devices: readonly string[]): string {
   const nameOf = (device: number): string => devices[device] ?? '';

@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Verdict } from '../../experiment/recording.ts';
+import type { Verdict } from '../../recording/recording.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { prose } from './prose.ts';
 

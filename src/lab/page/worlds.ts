@@ -1,8 +1,8 @@
 /** The Workers that play experiments. Each is asked for with its first one, or ahead of it. */
 import { workers } from 'virtual:lab-workers';
 import { scriptUrl } from '../../ui/trusted.ts';
-import type { Experiment, Rules } from '../../experiment/experiment.ts';
-import type { PlayAnswer, PlayRequest, Recording, StandRequest } from '../../experiment/recording.ts';
+import type { Experiment, Rules } from '../../recording/experiment.ts';
+import type { PlayAnswer, PlayRequest, Recording, StandRequest } from '../../recording/recording.ts';
 
 export type Stand = (experiment: Experiment, atMs: number) => void;
 

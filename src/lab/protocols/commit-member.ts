@@ -3,7 +3,7 @@ import { AtomicCommit } from '../../consensus/commit/atomic-commit.ts';
 import type { CommitConfig } from '../../consensus/commit/config.ts';
 import { changeCommits, type CommitEffect, type CommitRecord } from '../../consensus/commit/journal.ts';
 import { decodeCommitMessage, type TransactionId } from '../../consensus/commit/messages.ts';
-import type { DeviceIndex } from '../../experiment/experiment.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
 import type { Host } from '../world/protocol.ts';
 
 interface Options extends Omit<CommitConfig, 'id' | 'clock'> {

@@ -4,7 +4,7 @@
  */
 import { IntervalClock, type TimeInterval } from '../../clocks/interval-clock.ts';
 import type { CommitEffect, CommitRecord } from '../../consensus/commit/journal.ts';
-import type { BarsBlock } from '../../experiment/picture.ts';
+import type { BarsBlock } from '../../recording/picture.ts';
 import { choiceSetting, numberSetting, type Host, type Process, type Protocol } from '../world/protocol.ts';
 import { CommitMember } from './commit-member.ts';
 

@@ -1,7 +1,7 @@
 /** Two-phase or three-phase commit: the first device coordinates a booking at all the others. */
 import type { CommitEffect, CommitRecord } from '../../consensus/commit/journal.ts';
 import type { CommitOutcome, TransactionId } from '../../consensus/commit/messages.ts';
-import type { Span } from '../../experiment/picture.ts';
+import type { Span } from '../../recording/picture.ts';
 import { choiceSetting, numberSetting, type Protocol, type Reply } from '../world/protocol.ts';
 import { CommitMember } from './commit-member.ts';
 

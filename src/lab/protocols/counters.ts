@@ -2,7 +2,7 @@
 import { GCounter } from '../../crdt/counters/g-counter.ts';
 import type { GCounterOp, PNCounterOp } from '../../crdt/counters/messages.ts';
 import { PNCounter } from '../../crdt/counters/pn-counter.ts';
-import type { Cell, TableBlock } from '../../experiment/picture.ts';
+import type { Cell, TableBlock } from '../../recording/picture.ts';
 import type { Protocol } from '../world/protocol.ts';
 import {
   contextOf,

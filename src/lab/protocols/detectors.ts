@@ -11,8 +11,8 @@ import {
   windowMax,
 } from '../../membership/config.ts';
 import { PhiAccrual, type FailureDetector } from '../../membership/phi-accrual.ts';
-import type { DeviceIndex } from '../../experiment/experiment.ts';
-import type { Cell } from '../../experiment/picture.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
+import type { Cell } from '../../recording/picture.ts';
 import { FixedTimeout } from '../world/fixed-timeout.ts';
 import { numberSetting, type Host, type Process, type Protocol } from '../world/protocol.ts';
 import { secondsOf } from '../world/verdicts/seconds.ts';

@@ -5,7 +5,7 @@
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Random } from '../../base/ports.ts';
-import { createMembership } from '../../gossip/create-membership.ts';
+import { createMembership } from '../../toolkit/gossip/create-membership.ts';
 import { decodeGossip } from '../../membership/codec.ts';
 import { heartbeatEveryMs as roundMs } from '../../membership/config.ts';
 import type { MembershipEffect, MembershipInput } from '../../membership/effects.ts';

@@ -5,12 +5,16 @@
 import { ClientTransaction, isolationLevels } from '../../consensus/machine/client-transaction.ts';
 import type { Command } from '../../consensus/machine/commands.ts';
 import { Machine } from '../../consensus/machine/machine.ts';
-import type { Block } from '../../experiment/picture.ts';
+import type { Block } from '../../recording/picture.ts';
 import { headPrefix } from '../../replica/store/keys.ts';
 import { SingleNode } from '../../replica/store/single-node.ts';
 import { StoreTransaction } from '../../replica/store/transaction.ts';
-import { checkTransactions, violations } from '../../consistency/transactions/check.ts';
-import type { Anomaly, MicroOperation, RecordedTransaction } from '../../consistency/transactions/history.ts';
+import { checkTransactions, violations } from '../../toolkit/consistency/transactions/check.ts';
+import type {
+  Anomaly,
+  MicroOperation,
+  RecordedTransaction,
+} from '../../toolkit/consistency/transactions/history.ts';
 import { choiceSetting, type Host, type Process, type Protocol, type Reply } from '../world/protocol.ts';
 
 type Message =

@@ -2,7 +2,7 @@
 import { Logoot, type LogootOp } from '../../crdt/logoot/logoot.ts';
 import type { TextOp } from '../../crdt/text/messages.ts';
 import { Text } from '../../crdt/text/text.ts';
-import type { Span } from '../../experiment/picture.ts';
+import type { Span } from '../../recording/picture.ts';
 import type { Protocol } from '../world/protocol.ts';
 import {
   contextOf,

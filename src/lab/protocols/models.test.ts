@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
-import type { MicroOperation, RecordedTransaction } from '../../consistency/transactions/history.ts';
+import type { MicroOperation, RecordedTransaction } from '../../toolkit/consistency/transactions/history.ts';
 import { separations, type Separation } from '../experiments/model-map.ts';
 import { judgeModels } from './models.ts';
 

@@ -2,9 +2,9 @@
  * A store that serves whichever version a request names, so that a visitor can make any history.
  * The checker of consistency levels judges it against every model of the map.
  */
-import type { Block } from '../../experiment/picture.ts';
-import { checkLevel, type LevelVerdict } from '../../consistency/transactions/axioms.ts';
-import type { MicroOperation, RecordedTransaction } from '../../consistency/transactions/history.ts';
+import type { Block } from '../../recording/picture.ts';
+import { checkLevel, type LevelVerdict } from '../../toolkit/consistency/transactions/axioms.ts';
+import type { MicroOperation, RecordedTransaction } from '../../toolkit/consistency/transactions/history.ts';
 import { models, separations, type Model, type Separation } from '../experiments/model-map.ts';
 import type { Host, Process, Protocol, Reply } from '../world/protocol.ts';
 

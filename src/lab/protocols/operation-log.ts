@@ -5,7 +5,7 @@
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Context } from '../../crdt/context.ts';
-import type { DeviceIndex } from '../../experiment/experiment.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
 import type { Host, Process, Setup, Shown } from '../world/protocol.ts';
 
 interface Entry<Op> {

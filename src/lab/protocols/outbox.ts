@@ -2,7 +2,7 @@
  * Two shops store an order and have a mail sent for it. The first commits and then sends: a dual
  * write. The second commits the message with the order, and the store's relay sends it.
  */
-import type { Cell } from '../../experiment/picture.ts';
+import type { Cell } from '../../recording/picture.ts';
 import { prefixRange } from '../../consensus/machine/client-transaction.ts';
 import { SingleNode } from '../../replica/store/single-node.ts';
 import { storedIn } from '../../replica/store/watch.ts';

@@ -8,7 +8,7 @@ import type { Entry } from '../../consensus/raft/entry.ts';
 import { MemoryLogStorage } from '../../consensus/raft/log-storage.ts';
 import type { Message } from '../../consensus/raft/messages.ts';
 import { Raft } from '../../consensus/raft/raft.ts';
-import type { GraphBlock } from '../../experiment/picture.ts';
+import type { GraphBlock } from '../../recording/picture.ts';
 import type { Host, Process, Protocol } from '../world/protocol.ts';
 
 const delayMs = 200;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
-import type { Step } from '../../experiment/experiment.ts';
+import type { Step } from '../../recording/experiment.ts';
 import { replicated } from '../experiments/replicated.ts';
 import { playProtocol } from '../world/play-protocol.ts';
 import { protocol } from './replication.ts';

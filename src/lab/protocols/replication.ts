@@ -2,7 +2,7 @@
  * `peerloom/replication` on one key, in any mode. The first `n` devices store it. In a primary-backup
  * mode the last device is the master; in a quorum mode the others are clients and stand-ins.
  */
-import { modes } from '../../replication/primary-backup/view.ts';
+import { modes } from '../../toolkit/replication/primary-backup/view.ts';
 import { choiceSetting, type Protocol } from '../world/protocol.ts';
 import { groupRun } from './replication/group.ts';
 import { Ledger } from './replication/ledger.ts';

@@ -2,12 +2,12 @@
  * The first device is a database under one of three schedulers. The others are doctors, each of whom
  * goes off call only after reading that another is on call. A doctor is off once their list has an element.
  */
-import type { GraphBlock, Span } from '../../experiment/picture.ts';
-import { checkTransactions, violations } from '../../consistency/transactions/check.ts';
-import type { Scheduled } from '../../consistency/schedulers/scheduler.ts';
+import type { GraphBlock, Span } from '../../recording/picture.ts';
+import { checkTransactions, violations } from '../../toolkit/consistency/transactions/check.ts';
+import type { Scheduled } from '../../toolkit/consistency/schedulers/scheduler.ts';
 import { Session, type Operation } from '../../sim/schedulers/session.ts';
-import { SnapshotIsolation } from '../../consistency/schedulers/snapshot-isolation.ts';
-import { TwoPhaseLocking } from '../../consistency/schedulers/two-phase-locking.ts';
+import { SnapshotIsolation } from '../../toolkit/consistency/schedulers/snapshot-isolation.ts';
+import { TwoPhaseLocking } from '../../toolkit/consistency/schedulers/two-phase-locking.ts';
 import { choiceSetting, type Host, type Process, type Protocol, type Reply } from '../world/protocol.ts';
 
 /** Without an operation, the transaction commits. */

@@ -4,7 +4,7 @@ import type { GSetOp, ORSetOp, TwoPhaseSetOp } from '../../crdt/sets/messages.ts
 import { ORSet } from '../../crdt/sets/or-set.ts';
 import { TwoPhaseSet } from '../../crdt/sets/two-phase-set.ts';
 import type { Value } from '../../crdt/value.ts';
-import type { Cell, Span, TableBlock } from '../../experiment/picture.ts';
+import type { Cell, Span, TableBlock } from '../../recording/picture.ts';
 import type { Protocol } from '../world/protocol.ts';
 import {
   contextOf,

@@ -1,7 +1,7 @@
 /** A device that decides the store of a space of its own, and calls other devices. The protocols across spaces share it. */
 import { ClientTransaction } from '../../consensus/machine/client-transaction.ts';
 import type { Value } from '../../crdt/value.ts';
-import type { DeviceIndex } from '../../experiment/experiment.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
 import { relay, type OutboxMessage } from '../../replica/store/outbox.ts';
 import { StoreSession } from '../../replica/store/session.ts';
 import type { SingleNode } from '../../replica/store/single-node.ts';

@@ -2,7 +2,7 @@
 import type { Context, OpId } from '../../crdt/context.ts';
 import type { Parent, TreeOp } from '../../crdt/tree/messages.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
-import type { GraphBlock } from '../../experiment/picture.ts';
+import type { GraphBlock } from '../../recording/picture.ts';
 import type { Protocol } from '../world/protocol.ts';
 import { contextOf, replicaIdOf, withOperationLog, type LogMessage } from './operation-log.ts';
 

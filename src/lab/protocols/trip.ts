@@ -3,7 +3,7 @@
  * store's orchestrator, by outboxes that answer each other, or by try-confirm-cancel.
  */
 import { advanceMsMax } from '../../base/limits.ts';
-import type { Block, Span } from '../../experiment/picture.ts';
+import type { Block, Span } from '../../recording/picture.ts';
 import type { BarrierPhase } from '../../replica/store/barrier.ts';
 import { expireReservations, participate, type Resource } from '../../replica/store/participant.ts';
 import { orchestrate, sagaIn, startSaga, tccSteps, type StepAction } from '../../replica/store/saga.ts';

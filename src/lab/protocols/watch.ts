@@ -7,7 +7,7 @@ import { utf8 } from '../../base/bytes.ts';
 import type { Version } from '../../consensus/machine/commands.ts';
 import { Revisions } from '../../consensus/machine/revisions.ts';
 import { Watch } from '../../consensus/machine/watch.ts';
-import type { Cell } from '../../experiment/picture.ts';
+import type { Cell } from '../../recording/picture.ts';
 import type { Host, Process, Protocol } from '../world/protocol.ts';
 
 interface Change {

@@ -1,6 +1,6 @@
 /** What each user is told of each booking, and for how long. */
-import type { DeviceIndex } from '../../experiment/experiment.ts';
-import type { Booking } from '../../experiment/recording.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
+import type { Booking } from '../../recording/recording.ts';
 import type { Told } from './device-app.ts';
 
 type Open = { -readonly [Field in keyof Booking]: Booking[Field] };

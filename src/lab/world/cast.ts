@@ -7,7 +7,7 @@ import type { LinkId } from '../../net/transport.ts';
 import type { SyncChecker } from '../../sim/checker.ts';
 import type { Node } from '../../sim/node.ts';
 import type { ReplicaProcess } from '../../sim/sync/replica-process.ts';
-import type { DeviceIndex } from '../../experiment/experiment.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
 
 export class Cast implements SyncChecker {
   readonly invariant = 'the cast of an experiment';

@@ -5,10 +5,10 @@
 import type { DocumentId } from '../../base/ids.ts';
 import type { SeededRandom } from '../../base/random.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { GroupClient } from '../../replica/group/client.ts';
-import { groupTuningDefault, type GroupTold } from '../../replica/group/config.ts';
-import { firstSeat } from '../../replica/group/first-seat.ts';
-import { Group } from '../../replica/group/group.ts';
+import { GroupClient } from '../../replica/raft-group/client.ts';
+import { groupTuningDefault, type GroupTold } from '../../replica/raft-group/config.ts';
+import { firstSeat } from '../../replica/raft-group/primary-tab.ts';
+import { Group } from '../../replica/raft-group/raft-group.ts';
 import type { ReplicaProcess } from '../../sim/sync/replica-process.ts';
 import type { World } from '../../sim/sync/world.ts';
 import {
@@ -18,11 +18,11 @@ import {
   readWishes,
   withdrawWish,
   type Wish,
-} from '../../bookings/booking-sheet.ts';
-import { awaitedOf, wishWords } from '../../ui/booking-words.ts';
-import { DecidedWishes } from '../../bookings/decided-wishes.ts';
-import { isAmong, WishDesk } from '../../bookings/wish-desk.ts';
-import type { Booking } from '../../experiment/recording.ts';
+} from '../../services/bookings/booking-sheet.ts';
+import { awaitedOf, wishWords } from '../../ui/booking-strings.ts';
+import { DecidedWishes } from '../../services/bookings/decided-requests.ts';
+import { isAmong, WishDesk } from '../../services/bookings/request-submitter.ts';
+import type { Booking } from '../../recording/recording.ts';
 import type { Cast } from './cast.ts';
 import { fixedVoters } from './founding.ts';
 import { GuardedPage, type Guard } from './guarded-page.ts';

@@ -4,7 +4,7 @@ import type { Command } from '../../consensus/machine/commands.ts';
 import { decodeEntry } from '../../consensus/machine/entries-codec.ts';
 import type { Entry } from '../../consensus/raft/entry.ts';
 import type { DeviceId } from '../../base/ids.ts';
-import type { Entry as ShownEntry } from '../../experiment/recording.ts';
+import type { Entry as ShownEntry } from '../../recording/recording.ts';
 
 /** `nameOf`: whose device it is, by its id. */
 export function shownEntry(entry: Entry, nameOf: (deviceId: DeviceId) => string): ShownEntry {

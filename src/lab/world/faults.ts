@@ -1,6 +1,6 @@
 /** The faults that last, in words, from when until when: a step begins each, and another ends it. */
-import type { DeviceIndex, LinkState } from '../../experiment/experiment.ts';
-import type { Fault } from '../../experiment/recording.ts';
+import type { DeviceIndex, LinkState } from '../../recording/experiment.ts';
+import type { Fault } from '../../recording/recording.ts';
 
 type Open = { -readonly [Field in keyof Fault]: Fault[Field] };
 

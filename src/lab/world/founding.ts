@@ -5,13 +5,13 @@
  */
 import { toHex } from '../../base/bytes.ts';
 import { foundingLog } from '../../consensus/raft/driver.ts';
-import { memberIdOf, nonceBytes, signedBytes } from '../../replica/group/charter.ts';
-import { groupTuningDefault, type GroupTuning } from '../../replica/group/config.ts';
-import { firstSeat } from '../../replica/group/first-seat.ts';
-import { SeatWriter } from '../../replica/group/rows.ts';
+import { memberIdOf, nonceBytes, signedBytes } from '../../replica/raft-group/epoch-record.ts';
+import { groupTuningDefault, type GroupTuning } from '../../replica/raft-group/config.ts';
+import { firstSeat } from '../../replica/raft-group/primary-tab.ts';
+import { SeatWriter } from '../../replica/raft-group/rows.ts';
 import { signatureOf } from '../../sim/signer.ts';
 import type { World } from '../../sim/sync/world.ts';
-import type { DeviceIndex } from '../../experiment/experiment.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
 
 export const fixedVoters: GroupTuning = {
   ...groupTuningDefault,

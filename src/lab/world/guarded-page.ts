@@ -8,8 +8,8 @@
  */
 import { utf8 } from '../../base/bytes.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
-import type { Answer, GroupClient, HeldLock, Written } from '../../replica/group/client.ts';
-import type { Booking } from '../../experiment/recording.ts';
+import type { Answer, GroupClient, HeldLock, Written } from '../../replica/raft-group/client.ts';
+import type { Booking } from '../../recording/recording.ts';
 
 const key = 'page';
 /** From the look at the lock until the words are on their way. */

@@ -4,10 +4,10 @@ import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { Ending, SyncChecker } from '../../sim/checker.ts';
 import type { ReplicaProcess } from '../../sim/sync/replica-process.ts';
 import type { World } from '../../sim/sync/world.ts';
-import type { DeviceIndex } from '../../experiment/experiment.ts';
-import type { Knot, KnotKind } from '../../experiment/recording.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
+import type { Knot, KnotKind } from '../../recording/recording.ts';
 import type { Cast } from './cast.ts';
-import type { Said } from '../../experiment/raft-words.ts';
+import type { Said } from '../../recording/raft-strings.ts';
 
 export class Knots implements SyncChecker {
   readonly invariant = 'what happens at the devices of an experiment';

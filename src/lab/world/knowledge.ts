@@ -10,12 +10,12 @@ import type { SyncChecker } from '../../sim/checker.ts';
 import type { World } from '../../sim/sync/world.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import type { Entry as LogEntry } from '../../consensus/raft/entry.ts';
-import { pillWords } from '../../ui/pill-words.ts';
-import type { DeviceIndex } from '../../experiment/experiment.ts';
-import type { Entry, Knowledge } from '../../experiment/recording.ts';
+import { pillWords } from '../../ui/pill-strings.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
+import type { Entry, Knowledge } from '../../recording/recording.ts';
 import type { Cast } from './cast.ts';
 import type { DeviceApp } from './device-app.ts';
-import { shownEntry } from './entry-words.ts';
+import { shownEntry } from './entry-text.ts';
 
 const everyMs = 250;
 

@@ -7,11 +7,11 @@ import type { LinkId, TransportEvent } from '../../net/transport.ts';
 import type { SyncChecker } from '../../sim/checker.ts';
 import type { ReplicaProcess } from '../../sim/sync/replica-process.ts';
 import type { World } from '../../sim/sync/world.ts';
-import type { DeviceIndex } from '../../experiment/experiment.ts';
-import type { Message } from '../../experiment/recording.ts';
+import type { DeviceIndex } from '../../recording/experiment.ts';
+import type { Message } from '../../recording/recording.ts';
 import type { Cast } from './cast.ts';
-import { saidIn } from '../../experiment/message-words.ts';
-import type { Said } from '../../experiment/raft-words.ts';
+import { saidIn } from '../../recording/message-strings.ts';
+import type { Said } from '../../recording/raft-strings.ts';
 
 /** The slowest link of an experiment takes less, so what is longer under way is lost. */
 const underWayMaxMs = 3000;

@@ -1,6 +1,6 @@
 /** Plays any experiment, where it does not matter what is loaded: in the build and in tests. */
-import type { Experiment } from '../../experiment/experiment.ts';
-import type { Recording } from '../../experiment/recording.ts';
+import type { Experiment } from '../../recording/experiment.ts';
+import type { Recording } from '../../recording/recording.ts';
 import { playGroup } from './engines/play.ts';
 import { playProtocol } from './play-protocol.ts';
 import { play } from './play.ts';

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { share } from '../../../scripts/commit.mjs';
-import { experiments } from '../../experiment/experiment.testing.ts';
-import type { Experiment, Step } from '../../experiment/experiment.ts';
-import type { Recording } from '../../experiment/recording.ts';
+import { experiments } from '../../recording/experiment.testing.ts';
+import type { Experiment, Step } from '../../recording/experiment.ts';
+import type { Recording } from '../../recording/recording.ts';
 import { play, Playing } from './play.ts';
 
 const place = 'boat';

@@ -3,9 +3,9 @@
  * devices with timers, disks, clocks and a network on which the visitor can do anything.
  */
 import type { Random } from '../../base/ports.ts';
-import type { DeviceIndex, Prose, Settings } from '../../experiment/experiment.ts';
-import type { Badge, Block } from '../../experiment/picture.ts';
-import type { Knot, MessageKind } from '../../experiment/recording.ts';
+import type { DeviceIndex, Prose, Settings } from '../../recording/experiment.ts';
+import type { Badge, Block } from '../../recording/picture.ts';
+import type { Knot, MessageKind } from '../../recording/recording.ts';
 
 export interface SendOptions {
   /** `log` by default. `heartbeat` is hidden at first; `vote` is a second kind that can be hidden. */

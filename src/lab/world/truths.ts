@@ -3,7 +3,7 @@
  * before a leader is elected, so that all runs have the same leader and their figures compare.
  */
 import type { Fault, Shape, StrangerKind } from '../../sim/sync/plan.ts';
-import type { Belief, DeviceIndex, Step } from '../../experiment/experiment.ts';
+import type { Belief, DeviceIndex, Step } from '../../recording/experiment.ts';
 
 export interface Truth {
   /** What a band over the whole play says. */

@@ -6,8 +6,8 @@ import type { LinkId, TransportEvent } from '../../net/transport.ts';
 import type { SyncChecker } from '../../sim/checker.ts';
 import type { Shape } from '../../sim/sync/plan.ts';
 import type { World } from '../../sim/sync/world.ts';
-import type { Action, DeviceIndex, LinkState } from '../../experiment/experiment.ts';
-import type { LinkChange } from '../../experiment/recording.ts';
+import type { Action, DeviceIndex, LinkState } from '../../recording/experiment.ts';
+import type { LinkChange } from '../../recording/recording.ts';
 import type { Cast } from './cast.ts';
 
 /** Beyond the distance: enough to be seen, and less than what counts as gone. */

@@ -13,8 +13,8 @@ import type { SyncChecker } from '../../sim/checker.ts';
 import { epochMs } from '../../sim/device-clock.ts';
 import type { ReplicaProcess } from '../../sim/sync/replica-process.ts';
 import type { World } from '../../sim/sync/world.ts';
-import type { DeviceIndex, Experiment } from '../../experiment/experiment.ts';
-import type { Knot, Writing } from '../../experiment/recording.ts';
+import type { DeviceIndex, Experiment } from '../../recording/experiment.ts';
+import type { Knot, Writing } from '../../recording/recording.ts';
 import type { Cast } from './cast.ts';
 
 interface Clocks {

@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fromHex, toBase64Url } from '../../base/bytes.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { singleFrame } from '../frames.ts';
 import {
   Handshake,

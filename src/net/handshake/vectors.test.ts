@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { Handshake, type HandshakeEffect } from './handshake.ts';
 import { transcriptOf } from './transcript.ts';
 

@@ -3,7 +3,7 @@ import type { ClientRequest } from 'node:http';
 import { WebSocket as NodeWebSocket } from 'ws';
 import { signalingTextBytesMax } from '../signaling.ts';
 import type { Platform } from '../webrtc/platform.ts';
-import { sayingFirst } from '../webrtc/saying-first.ts';
+import { sayingFirst } from '../webrtc/send-first.ts';
 import { AddressDeadline } from './address-deadline.ts';
 
 export const relayPlatform: Platform = {

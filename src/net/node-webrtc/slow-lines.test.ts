@@ -1,6 +1,6 @@
 /** Whole meshes and the server's rooms in virtual time, with one end behind a slow line. `bench -- lines` has real WebRTC. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { defaultLimits } from '../../../signaling-server/limits.mjs';
+import { defaultLimits } from '../../../signaling-server/limits/limits.mjs';
 import { Rooms, type Seat } from '../../../signaling-server/rooms.ts';
 import { decodeClientMessage, encodeServerMessage, type ServerMessage } from '../signaling.ts';
 import { openEnd, type MeetingPlace, type MeshEnd } from '../webrtc/mesh-end.testing.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { bindingOf, type Described } from './channel-binding.ts';
 
 /** Two connections of this page, open. */

@@ -3,7 +3,7 @@ import { SeededRandom } from '../../base/random.ts';
 import { sealingPeersMax } from '../../base/limits.ts';
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import type { Signal } from '../signals.ts';
-import { SealedSignals } from './sealed-signals.ts';
+import { SealedSignals } from './encrypted-signals.ts';
 
 const topic = 'ab'.repeat(32);
 const key = crypto.getRandomValues(new Uint8Array(32));

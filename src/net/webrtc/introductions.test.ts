@@ -6,7 +6,7 @@ import type { LinkId } from '../transport.ts';
 import { InPageServer } from './in-page-server.testing.ts';
 import { Mesh } from './mesh.ts';
 import { browserPlatform } from './platform.ts';
-import { SealedSignals } from './sealed-signals.ts';
+import { SealedSignals } from './encrypted-signals.ts';
 import { newIdentity, newSpace, type Space } from './space.testing.ts';
 import { PastedLinks } from './pasted-links.ts';
 

@@ -6,7 +6,7 @@
  */
 import { afterEach, expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { fingerprintOf } from '../handshake/fingerprint.ts';
 import { decodeHello, decodeProof, encodeProof } from '../handshake/messages.ts';
 import { transcriptOf, type Role, type Side } from '../handshake/transcript.ts';
@@ -15,7 +15,7 @@ import { isKeyShare, type Signal, type SignalData } from '../signals.ts';
 import type { TransportEvent } from '../transport.ts';
 import { Mesh } from './mesh.ts';
 import { browserPlatform } from './platform.ts';
-import { SealedSignals } from './sealed-signals.ts';
+import { SealedSignals } from './encrypted-signals.ts';
 import { newIdentity, newSpace, type Space } from './space.testing.ts';
 
 /** The server in between. One page's sockets reach it instead of the network. */

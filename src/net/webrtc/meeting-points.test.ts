@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
 import { encodeServerMessage, type ServerMessage } from '../signaling.ts';
 import { MeetingPoints } from './meeting-points.ts';
-import { sayingFirst } from './saying-first.ts';
+import { sayingFirst } from './send-first.ts';
 
 /** The server's end of each socket, by the server's address. */
 class ServerEnd {

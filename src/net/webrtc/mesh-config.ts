@@ -4,7 +4,7 @@ import type { LinkId } from '../transport.ts';
 import type { Platform } from './platform.ts';
 import type { LinkIdentity } from './proven-link.ts';
 import type { RelayConfig } from './relayed-links.ts';
-import type { SealedSignals } from './sealed-signals.ts';
+import type { SealedSignals } from './encrypted-signals.ts';
 import type { PastedLinks, PastedPorts } from './pasted-links.ts';
 
 export interface MeshConfig {

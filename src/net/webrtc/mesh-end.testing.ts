@@ -10,7 +10,7 @@ import { OutboxLane } from './outbox-lane.ts';
 import type { Platform } from './platform.ts';
 import type { LinkIdentity } from './proven-link.ts';
 import type { RelayConfig } from './relayed-links.ts';
-import { SealedSignals } from './sealed-signals.ts';
+import { SealedSignals } from './encrypted-signals.ts';
 import { newIdentity, newSpace, type Space } from './space.testing.ts';
 
 /** Where the two meet, and on what. */

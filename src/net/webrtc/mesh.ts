@@ -14,7 +14,7 @@ import { Counters } from '../../base/trace.ts';
 import type { Conditioner } from '../conditioner.ts';
 import { Dialer } from '../dialer.ts';
 import { FramedLinks, type Traffic } from '../framed-links.ts';
-import { isIntroductionWord } from '../introduction-words.ts';
+import { isIntroductionWord } from '../introduction-messages.ts';
 import type { PastedDone, PastedText } from '../pasted.ts';
 import type { Lane, LinkId, SendResult, Transport, TransportEvent } from '../transport.ts';
 import { LinkCheck, socketAnswerMs } from '../link-check.ts';

@@ -12,7 +12,7 @@ import { isNote } from '../signals.ts';
 import type { LinkId } from '../transport.ts';
 import { MeetingPoints } from './meeting-points.ts';
 import type { Platform } from './platform.ts';
-import { SealedSignals } from './sealed-signals.ts';
+import { SealedSignals } from './encrypted-signals.ts';
 
 export interface Servers {
   readonly urls: readonly string[];

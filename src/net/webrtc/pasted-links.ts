@@ -16,7 +16,7 @@ import { isNote, type Signal, type SignalData } from '../signals.ts';
 import type { LinkId } from '../transport.ts';
 import type { PeerLink } from './peer-link.ts';
 import type { ProvenLink } from './proven-link.ts';
-import type { SealedSignals } from './sealed-signals.ts';
+import type { SealedSignals } from './encrypted-signals.ts';
 
 /** The time from an offer to its answer: a walk to the next room, or a mail and its reply. */
 export const pastedPatienceMs = 15 * 60_000;

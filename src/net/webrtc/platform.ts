@@ -5,7 +5,7 @@
  */
 import type SimplePeer from 'simple-peer';
 import Peer from 'simple-peer/simplepeer.min.js';
-import { sayingFirst } from './saying-first.ts';
+import { sayingFirst } from './send-first.ts';
 
 export type MakePeer = (options: SimplePeer.Options) => SimplePeer.Instance;
 

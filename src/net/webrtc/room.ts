@@ -12,7 +12,7 @@ import type { Signal } from '../signals.ts';
 import type { LinkId, TransportEvent } from '../transport.ts';
 import { MeetingPoints } from './meeting-points.ts';
 import type { MeshConfig } from './mesh-config.ts';
-import type { SealedSignals } from './sealed-signals.ts';
+import type { SealedSignals } from './encrypted-signals.ts';
 
 export interface RoomEvents {
   readonly notify: (event: TransportEvent) => void;

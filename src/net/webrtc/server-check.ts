@@ -1,7 +1,7 @@
 /**
  * Why a signaling server takes no socket. A WebSocket that does not open says nothing, so the same
  * address is asked over http, where the server says what it would do
- * (signaling-server/hosting-faults.ts).
+ * (signaling-server/http/hosting-faults.ts).
  */
 
 export type ServerFault =

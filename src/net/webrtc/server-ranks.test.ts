@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { rankServers } from './server-ranks.ts';
 
 const servers = ['a', 'b', 'c', 'd'].map(name => `wss://${name}.example/signal`);

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
 import { encodeServerMessage, type ServerMessage } from '../signaling.ts';
 import type { SignalingState } from '../transport.ts';
-import { sayingFirst } from './saying-first.ts';
+import { sayingFirst } from './send-first.ts';
 import { SignalingClient } from './signaling-client.ts';
 
 /** The other end of a socket, controlled by the test: a real one would need real time. */

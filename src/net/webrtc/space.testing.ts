@@ -1,6 +1,6 @@
 /** A space that belongs to nobody, with devices in it, for tests of links. */
 import { spaceKeysOf, type SpaceKeys } from '../../base/space-keys.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { signEd25519, verifyEd25519 } from './ed25519.ts';
 import type { LinkIdentity } from './proven-link.ts';
 

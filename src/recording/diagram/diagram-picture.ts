@@ -2,14 +2,14 @@
  * Draws the Loom: a thread a device, messages as slants, faults as bands, bookings as bars,
  * elections and merges as knots.
  */
-import type { Booking, Fault, Knot } from '../experiment/recording.ts';
-import { axisPx, isKnotShown, rowOf, scaleOf, type LoomScene } from './loom-scene.ts';
-import type { LoomScale } from './loom-scale.ts';
-import { Slants } from './loom-slants.ts';
+import type { Booking, Fault, Knot } from '../recording.ts';
+import { axisPx, isKnotShown, rowOf, scaleOf, type LoomScene } from './scene.ts';
+import type { LoomScale } from './scale.ts';
+import { Slants } from './slants.ts';
 import { Labels, type Box } from './labels.ts';
-import { secondsOf, bookingWords, deviceOf, wordsOf } from './words.ts';
-import { pictureWords } from './picture-words.ts';
-import { duration } from '../ui/format.ts';
+import { secondsOf, bookingWords, deviceOf, wordsOf } from './label-text.ts';
+import { pictureWords } from './picture-strings.ts';
+import { duration } from '../../ui/format.ts';
 
 const barPx = 17;
 /** Of a protocol's request. A booking, in contrast, is a state that lasts. */

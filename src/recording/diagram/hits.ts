@@ -2,7 +2,7 @@
  * What stands under the pointer on the Loom: knots first, then bars, then slants in the lens. Pure.
  */
 import { distance, distanceToLine } from './geometry.ts';
-import { isKnotShown, rowOf, scaleOf, type LoomScene } from './loom-scene.ts';
+import { isKnotShown, rowOf, scaleOf, type LoomScene } from './scene.ts';
 import { cameMsOf, countUntil, type Happening } from './timeline.ts';
 
 const knotReachPx = 9;

@@ -4,12 +4,12 @@
  */
 import { LitElement, css, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { base } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
-import type { MessageKind } from '../experiment/recording.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import type { MessageKind } from '../recording.ts';
 import { countUntil, type Timeline } from './timeline.ts';
-import { deviceOf, secondsOf, wordsOf } from './words.ts';
-import { pictureWords } from './picture-words.ts';
+import { deviceOf, secondsOf, wordsOf } from './label-text.ts';
+import { pictureWords } from './picture-strings.ts';
 
 /** Of thousands, those around the moment. */
 const beforeMax = 200;

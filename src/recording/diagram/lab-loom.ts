@@ -5,20 +5,20 @@
  */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { base } from '../ui/base.styles.ts';
-import { tell } from '../ui/tell.ts';
-import type { MessageKind } from '../experiment/recording.ts';
-import { MediaController } from '../ui/media-controller.ts';
-import { SchemeColours } from './loom-colours.ts';
-import { happeningAt } from './loom-hits.ts';
-import { LoomPicture } from './loom-picture.ts';
-import { scaleOf, type LoomScene } from './loom-scene.ts';
+import { base } from '../../ui/base.styles.ts';
+import { tell } from '../../ui/tell.ts';
+import type { MessageKind } from '../recording.ts';
+import { MediaController } from '../../ui/media-controller.ts';
+import { SchemeColours } from './colours.ts';
+import { happeningAt } from './hits.ts';
+import { LoomPicture } from './diagram-picture.ts';
+import { scaleOf, type LoomScene } from './scene.ts';
 import { styles } from './lab-loom.styles.ts';
 import { SizeController } from './size-controller.ts';
 import type { PreviousRun } from './timeline.ts';
 import type { Happening, Timeline } from './timeline.ts';
-import { secondsOf } from './words.ts';
-import { pictureWords } from './picture-words.ts';
+import { secondsOf } from './label-text.ts';
+import { pictureWords } from './picture-strings.ts';
 
 /** Less is a click. */
 const dragMinPx = 4;

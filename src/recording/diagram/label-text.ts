@@ -1,14 +1,14 @@
 /**
  * How the page says what a recording has: times, links, faults, and a sentence for each word of
- * Raft. What only the Lab shows is plain English; what the app shows too is in picture-words.ts.
+ * Raft. What only the Lab shows is plain English; what the app shows too is in picture-strings.ts.
  */
-import type { EngineName } from '../experiment/engine-rules.ts';
-import type { DeviceIndex, LinkState, Prose } from '../experiment/experiment.ts';
-import type { Booking, Knowledge } from '../experiment/recording.ts';
+import type { EngineName } from '../engine-rules.ts';
+import type { DeviceIndex, LinkState, Prose } from '../experiment.ts';
+import type { Booking, Knowledge } from '../recording.ts';
 import type { Happening, Timeline } from './timeline.ts';
-import { numberOf } from '../ui/format.ts';
-import { words as units } from '../ui/format-words.ts';
-import { pictureWords } from './picture-words.ts';
+import { numberOf } from '../../ui/format.ts';
+import { words as units } from '../../ui/format-strings.ts';
+import { pictureWords } from './picture-strings.ts';
 
 /** Rounds as `toFixed` does, so that a label agrees with the slider's value. */
 const thousandths = (value: number, digits: number): string =>

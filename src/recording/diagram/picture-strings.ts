@@ -1,5 +1,5 @@
 /** The Loom's labels that the app's network view shows too. */
-import { t } from '../ui/messages.ts';
+import { t } from '../../ui/messages.ts';
 
 export const pictureWords = {
   kilobytes: (amount: string): string => t('loom.kilobytes', '{amount} kB', { amount }),

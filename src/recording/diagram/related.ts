@@ -1,8 +1,8 @@
 /**
  * What led to an event and what it led to, as the Loom lights it: messages, knots and bars. Pure.
  */
-import { CauseFinder } from '../experiment/causes.ts';
-import type { Booking, Knot, Message } from '../experiment/recording.ts';
+import { CauseFinder } from '../causes.ts';
+import type { Booking, Knot, Message } from '../recording.ts';
 import type { Happening, Timeline } from './timeline.ts';
 
 /** Everybody hears heartbeats, so that through them everything has led to everything. */

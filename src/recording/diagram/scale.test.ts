@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LoomScale } from './loom-scale.ts';
+import { LoomScale } from './scale.ts';
 
 const range = { beginsMs: 3000, endsMs: 20_000, left: 80, right: 1380 };
 

@@ -1,8 +1,8 @@
 /** What the Loom shows, and where in its picture. Pure. */
-import type { DeviceIndex } from '../experiment/experiment.ts';
-import type { Knot, MessageKind } from '../experiment/recording.ts';
-import type { Colours } from './loom-colours.ts';
-import { LoomScale } from './loom-scale.ts';
+import type { DeviceIndex } from '../experiment.ts';
+import type { Knot, MessageKind } from '../recording.ts';
+import type { Colours } from './colours.ts';
+import { LoomScale } from './scale.ts';
 import type { PreviousRun } from './timeline.ts';
 import type { Happening, Timeline } from './timeline.ts';
 

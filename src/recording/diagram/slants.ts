@@ -3,9 +3,9 @@
  * them are drawn once, without a lens, and that picture is stretched on both sides of it. In the
  * lens they are drawn anew.
  */
-import type { Message } from '../experiment/recording.ts';
-import { rowOf, type LoomScene } from './loom-scene.ts';
-import type { LoomScale, Span } from './loom-scale.ts';
+import type { Message } from '../recording.ts';
+import { rowOf, type LoomScene } from './scene.ts';
+import type { LoomScale, Span } from './scale.ts';
 import { cameMsOf, countUntil, lostForMs } from './timeline.ts';
 
 /** Lost where a cut takes it: half-way there. */

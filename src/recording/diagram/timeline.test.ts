@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { recording } from '../lab/page/recording.testing.ts';
+import { recording } from '../../lab/page/recording.testing.ts';
 import { Timeline } from './timeline.ts';
 
 const timeline = new Timeline(recording);

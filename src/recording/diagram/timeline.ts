@@ -2,8 +2,8 @@
  * A recording, read at any moment: the pictures ask it sixty times a second, so nothing is gone
  * through from the beginning. Pure.
  */
-import type { DeviceIndex } from '../experiment/experiment.ts';
-import type { Block } from '../experiment/picture.ts';
+import type { DeviceIndex } from '../experiment.ts';
+import type { Block } from '../picture.ts';
 import type {
   Booking,
   Fault,
@@ -14,7 +14,7 @@ import type {
   MessageKind,
   Recording,
   Verdict,
-} from '../experiment/recording.ts';
+} from '../recording.ts';
 
 /** A message under way, and how much of its way it has behind it, from 0 to 1. */
 export interface Flight {

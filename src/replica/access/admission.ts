@@ -7,7 +7,7 @@ import type { BatchId } from '../../base/ids.ts';
 import { lockRecordsMax } from '../../base/limits.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import { recordKinds, type Batch } from '../../sync/batch.ts';
-import type { Access } from '../../sync/locks/access.ts';
+import type { Access } from '../../sync/access/access.ts';
 import type { ReplicaConfig } from '../config.ts';
 import type { Delivery } from '../log/delivery.ts';
 import type { Inbox, Received } from '../log/inbox.ts';

@@ -7,12 +7,12 @@ import { asideBatchesMax } from '../../base/limits.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { accessOf, inForce, lineOf, rootOf } from '../../sync/locks/access.ts';
-import { Aside } from '../../sync/locks/aside.ts';
-import { Club, seedOf, type Device } from '../../sync/locks/club.model.ts';
-import { emptyKeyring, keyOf } from '../../sync/locks/keyring.ts';
-import { linkKeyOf, makeEntry } from '../../sync/locks/lock-keys.ts';
-import { readRecord, type Lock } from '../../sync/locks/records.ts';
+import { accessOf, inForce, lineOf, rootOf } from '../../sync/access/access.ts';
+import { Aside } from '../../sync/access/aside.ts';
+import { Club, seedOf, type Device } from '../../sync/access/club.model.ts';
+import { emptyKeyring, keyOf } from '../../sync/access/keyring.ts';
+import { linkKeyOf, makeEntry } from '../../sync/access/key-rotation.ts';
+import { readRecord, type Lock } from '../../sync/access/records.ts';
 import { Gate, type GateConfig } from './gate.ts';
 
 function gateOf(

@@ -1,7 +1,7 @@
 /**
  * What stands before the log of a locked space. It lets a batch pass if its author may write, or if a
  * batch that has passed names it. The rest waits aside. So the log, its clock and its tree hold only
- * what counts, and work as they do without a lock. Rules: src/sync/locks/SPEC.md.
+ * what counts, and work as they do without a lock. Rules: src/sync/access/SPEC.md.
  *
  * A gate judges by the locks of one key. Under those, the writers only ever become more, so nothing
  * that has passed must be taken back. For a later lock the replica opens again, with a new gate.
@@ -29,10 +29,10 @@ import {
   rootOf,
   type Access,
   type LockChain,
-} from '../../sync/locks/access.ts';
+} from '../../sync/access/access.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
-import { Aside } from '../../sync/locks/aside.ts';
-import { bytesIn, recordsIn } from '../../sync/locks/keyring.ts';
+import { Aside } from '../../sync/access/aside.ts';
+import { bytesIn, recordsIn } from '../../sync/access/keyring.ts';
 import {
   isKeyOf,
   keyHashOf,
@@ -41,16 +41,16 @@ import {
   olderKeysOf,
   rootIn,
   type Ciphers,
-} from '../../sync/locks/lock-keys.ts';
+} from '../../sync/access/key-rotation.ts';
 import {
   encodeRecord,
   isSigned,
   readRecord,
   type LockRecord,
   type PublicKey,
-} from '../../sync/locks/records.ts';
+} from '../../sync/access/records.ts';
 import { countedIncarnation, generationOf, pickedIncarnation } from '../../sync/generation.ts';
-import { carriedBy, decodeList, type Carried } from '../../sync/locks/carried.ts';
+import { carriedBy, decodeList, type Carried } from '../../sync/access/carried.ts';
 
 export interface GateConfig extends Ciphers {
   readonly spaceId: SpaceId;

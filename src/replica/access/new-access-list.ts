@@ -3,9 +3,9 @@ import { textUpTo, toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { lockNameBytesMax, olderKeysMax } from '../../base/limits.ts';
 import type { RecordBody, Batch } from '../../sync/batch.ts';
-import { idsOf, inForce, type LockChain } from '../../sync/locks/access.ts';
-import { makeLock, type Ciphers } from '../../sync/locks/lock-keys.ts';
-import { encodeRecord, type Grant, type PublicKey } from '../../sync/locks/records.ts';
+import { idsOf, inForce, type LockChain } from '../../sync/access/access.ts';
+import { makeLock, type Ciphers } from '../../sync/access/key-rotation.ts';
+import { encodeRecord, type Grant, type PublicKey } from '../../sync/access/records.ts';
 import type { Replica } from '../replica.ts';
 
 export interface Writer {

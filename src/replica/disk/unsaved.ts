@@ -7,7 +7,7 @@ import type { BatchId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
 import { decodeBatch, fillSignature, signedMessage, type Batch } from '../../sync/batch.ts';
 import { closeBatch } from '../log/own-batches.ts';
-import type { Parts } from '../parts.ts';
+import type { Parts } from '../wiring.ts';
 
 export interface Unsaved {
   /** Others' batches, which ours may build on. */

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import { batchBodyBytesMax, batchSectionsMax } from '../../base/limits.ts';
 import { decodeBatch, type Batch } from '../../sync/batch.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { documentEngine, type DocumentEngine } from './document-engine.ts';
 import { Documents } from './documents.ts';
 import { Author, documentsOf, sign } from '../lone.testing.ts';

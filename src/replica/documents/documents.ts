@@ -27,7 +27,7 @@ import { documentSection, textSection, type Batch, type Operations, type Section
 import type { Reading } from '../../sync/pasts.ts';
 import { markerFor } from './automatic-edits.ts';
 import type { DocumentEngine } from './document-engine.ts';
-import type { Carried } from '../../sync/locks/carried.ts';
+import type { Carried } from '../../sync/access/carried.ts';
 
 /**
  * Bytes of operations per batch, as `bytesAtMost` counts them; the rest of `batchBodyBytesMax` is

@@ -9,7 +9,7 @@ import { batchSectionsMax } from '../../base/limits.ts';
 import { encodeDocument } from '../../crdt/document/state-codec.ts';
 import { Scene } from '../../sim/sync/scene.testing.ts';
 import { decodeBatch, documentSection, type Batch } from '../../sync/batch.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { transactionBytesMax, type Documents } from './documents.ts';
 import { Author, documentsOf, sign } from '../lone.testing.ts';
 

@@ -3,7 +3,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import { decodeTextOps } from '../../crdt/text/codec.ts';
 import type { TextOp } from '../../crdt/text/messages.ts';
 import { textSection, type Batch } from '../../sync/batch.ts';
-import { decodeCarried } from '../../sync/locks/carried.ts';
+import { decodeCarried } from '../../sync/access/carried.ts';
 import { renamed } from '../log/renaming.ts';
 import type { Reading } from '../../sync/pasts.ts';
 

@@ -21,7 +21,7 @@ import type { Deliveries } from '../../sync/delivery-order.ts';
 import type { Reading } from '../../sync/pasts.ts';
 import type { DivergedBatch, Divergence } from '../log/divergence.ts';
 import { renamed } from '../log/renaming.ts';
-import { carriedBy } from '../../sync/locks/carried.ts';
+import { carriedBy } from '../../sync/access/carried.ts';
 import { hasPersonalEdit } from './automatic-edits.ts';
 
 export interface Moment {

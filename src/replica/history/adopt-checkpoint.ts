@@ -6,10 +6,10 @@
 import { assert } from '../../base/assert.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { namedBy } from '../../sync/locks/aside.ts';
+import { namedBy } from '../../sync/access/aside.ts';
 import { Numbers, span } from '../../sync/numbers.ts';
 import { counterAfter } from '../../sync/spot.ts';
-import type { Parts } from '../parts.ts';
+import type { Parts } from '../wiring.ts';
 import { type BatchIndex, sizeClassOf, sizeClasses } from './batch-index.ts';
 import { type CheckpointExtras, isRecord } from './checkpoint.ts';
 import type { SharedCheckpoint } from './shared-checkpoint.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Reader, Writer } from '../../base/codec.ts';
 import { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { BatchIndex, indexKeyBytes } from './batch-index.ts';
 
 test('an index of more logs than fit into 16 bits is written and read back', () => {

@@ -11,7 +11,7 @@ import { decodeBatch, type Batch } from '../../sync/batch.ts';
 import type { Branch } from '../../sync/branches.ts';
 import { decodeSpaceState } from '../disk/decode-snapshot.ts';
 import { encodeSpaceState, type SpaceState } from '../disk/snapshot.ts';
-import type { Parts } from '../parts.ts';
+import type { Parts } from '../wiring.ts';
 import { blockKeyBytes, type BatchIndex } from './batch-index.ts';
 import { noForks, readForks, writeForks } from './checkpoint-forks.ts';
 import { checkpointVersion } from './history.ts';

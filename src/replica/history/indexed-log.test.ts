@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import { BatchLog, type Admission } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { BatchIndex, indexKeyBytes } from './batch-index.ts';
 import { keyOf } from '../../sync/merkle.testing.ts';
 

@@ -22,7 +22,7 @@ import { Documents } from '../documents/documents.ts';
 import type { WriteQueue } from '../disk/write-queue.ts';
 import type { Output } from '../output.ts';
 import type { OwnLog } from './own-log.ts';
-import type { Arrival } from '../locks/gate.ts';
+import type { Arrival } from '../access/gate.ts';
 
 /** A pack's thousands of batches would push everything else out of the trace, so only a sample goes in. */
 const isTraced = ({ pack, sequence }: Batch, { traced }: ReplicaConfig): boolean =>

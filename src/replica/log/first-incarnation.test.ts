@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { utf8 } from '../../base/bytes.ts';
 import { replicaIdOf } from '../../base/ids.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
-import { nobleCrypto as crypto } from '../../sync/crypto.ts';
+import { nobleCrypto as crypto } from '../../base/crypto.ts';
 import { firstIncarnation } from './first-incarnation.ts';
 
 test('the first words of a guest come after those of the founder', () => {

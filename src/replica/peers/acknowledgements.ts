@@ -24,7 +24,7 @@ import type { MerkleTree } from '../../sync/merkle-tree.ts';
 import { coalescedMsMax } from '../disk/write-queue.ts';
 import type { Presence } from './presence.ts';
 import type { Requests } from './requests.ts';
-import type { Comparison } from './comparison.ts';
+import type { Comparison } from './anti-entropy.ts';
 import { AcknowledgementsDue } from './due-messages.ts';
 import type { Link, PeerRecord } from './peers.ts';
 import type { DiskSummary, History } from '../history/history.ts';

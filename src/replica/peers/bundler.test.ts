@@ -4,8 +4,8 @@ import { SeededRandom } from '../../base/random.ts';
 import { Scene } from '../../sim/sync/scene.testing.ts';
 import { bundleBytesMax, decodeBundle, encodeBundle, isBundle, unbundled } from '../../sync/bundle.ts';
 import type { Effect } from '../effects.ts';
-import { groupTuningDefault } from '../group/config.ts';
-import { Group } from '../group/group.ts';
+import { groupTuningDefault } from '../raft-group/config.ts';
+import { Group } from '../raft-group/raft-group.ts';
 import { Bundler } from './bundler.ts';
 
 const send = (linkId: string, bytes: Uint8Array, routine?: string): Effect => ({

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '../../base/ids.ts';
 import { stateHash } from '../../clocks/state-hash.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { decodeSyncMessage, protocolVersion, type SyncMessage } from '../../sync/messages.ts';
 import { graceMs } from './requests.ts';
 import { acknowledgeEveryMs } from './due-messages.ts';

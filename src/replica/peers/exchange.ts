@@ -20,7 +20,7 @@ import { Acknowledgements } from './acknowledgements.ts';
 import { answerLook } from './preview.ts';
 import { Requests } from './requests.ts';
 import { WallClocks } from './wall-clocks.ts';
-import { Comparison } from './comparison.ts';
+import { Comparison } from './anti-entropy.ts';
 import type { Push, Token } from '../effects.ts';
 import { inMessages } from './answers.ts';
 import { LinkTable } from './link-table.ts';

@@ -11,7 +11,7 @@ import type { LinkId } from '../../net/transport.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import { HeldClock } from '../../sync/held-clock.ts';
 import { protocolVersion, type SyncMessage } from '../../sync/messages.ts';
-import type { LinkedPeer } from '../group/config.ts';
+import type { LinkedPeer } from '../raft-group/config.ts';
 import type { Effect } from '../effects.ts';
 import { dropAfterMs, helloEveryMs, openLink, silentAfterMs, type Link, type PeerRecord } from './peers.ts';
 import type { Presence } from './presence.ts';

@@ -6,7 +6,7 @@
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Counters } from '../../base/trace.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
-import type { ReachedPeer } from '../group/config.ts';
+import type { ReachedPeer } from '../raft-group/config.ts';
 import type { ReplicaConfig } from '../config.ts';
 import type { Token } from '../effects.ts';
 import { Exchange } from './exchange.ts';

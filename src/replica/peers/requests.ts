@@ -49,7 +49,7 @@ export interface RequestsContext {
   came(link: Link, id: BatchId): void;
   verifyingBytes(): number;
   readonly isUnpacking?: (peer: ReplicaId | undefined) => boolean;
-  /** Looks hash by hash for what differs: `comparison.ts`. */
+  /** Looks hash by hash for what differs: `anti-entropy.ts`. */
   walk(link: Link): void;
 }
 

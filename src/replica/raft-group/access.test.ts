@@ -8,10 +8,10 @@ import { toHex } from '../../base/bytes.ts';
 import { counterMax } from '../../base/limits.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { foundingLog } from '../../consensus/raft/driver.ts';
-import { nobleCrypto as crypto } from '../../sync/crypto.ts';
-import { JoinedGroup } from '../joined-group.ts';
-import type { Parts } from '../parts.ts';
-import { charterIdOf, signedBytes } from './charter.ts';
+import { nobleCrypto as crypto } from '../../base/crypto.ts';
+import { JoinedGroup } from '../joined-raft-group.ts';
+import type { Parts } from '../wiring.ts';
+import { charterIdOf, signedBytes } from './epoch-record.ts';
 import { Groups, spaceId, type Tab, type TabOptions } from './groups.testing.ts';
 import {
   alwaysOn,
@@ -27,7 +27,7 @@ import {
   renewed,
   stateOf,
   tell,
-} from './locks.testing.ts';
+} from './access.testing.ts';
 import { decodeGroupMessage, encodeCharterMessage } from './messages.ts';
 import { inFirstTerms } from './renewal.ts';
 import { readSeat } from './rows.ts';

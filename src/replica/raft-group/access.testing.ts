@@ -1,11 +1,11 @@
 /**
- * Stories of a group under a lock that end in what was seen. `locks.test.ts` plays them on the code
+ * Stories of a group under a lock that end in what was seen. `access.test.ts` plays them on the code
  * as it is, and scripts/plants/group.test.mjs with a bug in it.
  */
 import { toHex } from '../../base/bytes.ts';
 import { counterMax } from '../../base/limits.ts';
-import { nobleCrypto as crypto } from '../../sync/crypto.ts';
-import { signedBytes, type Charter } from './charter.ts';
+import { nobleCrypto as crypto } from '../../base/crypto.ts';
+import { signedBytes, type Charter } from './epoch-record.ts';
 import { Groups, signatureOf, spaceId, type ModelLock, type Tab } from './groups.testing.ts';
 import { encodeCharterMessage } from './messages.ts';
 import { locksHashOf } from './writers.ts';

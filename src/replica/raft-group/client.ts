@@ -26,7 +26,7 @@ import { HeldLease } from '../../consensus/machine/held-lease.ts';
 import { Watch } from '../../consensus/machine/watch.ts';
 import { quietDaysOf } from './attendance.ts';
 import type { GroupTold } from './config.ts';
-import type { Group } from './group.ts';
+import type { Group } from './raft-group.ts';
 import { heldUntilMs } from './holds.ts';
 
 export type { Command, Comparison, Operation, WishState };

@@ -71,7 +71,7 @@ export interface ReachedPeer extends LinkedPeer {
   readonly through: ReplicaId | undefined;
 }
 
-/** What a group needs of `Access` (src/sync/locks/access.ts). Keys are in hex. */
+/** What a group needs of `Access` (src/sync/access/access.ts). Keys are in hex. */
 export interface GroupAccess {
   /** Those in force, by id. A newcomer has none at first, and then nobody may write. */
   readonly locks: readonly {

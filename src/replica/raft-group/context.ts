@@ -3,9 +3,9 @@ import type { ReplicaId } from '../../base/ids.ts';
 import { Attention } from './attention.ts';
 import { groupTuningDefault, type GroupConfig, type GroupHost, type GroupTuning } from './config.ts';
 import { Doubles } from './doubles.ts';
-import { FirstSeat, firstSeat } from './first-seat.ts';
+import { FirstSeat, firstSeat } from './primary-tab.ts';
 import { Relay } from './relay.ts';
-import { GroupSender } from './group-sender.ts';
+import { GroupSender } from './sender.ts';
 import { KnownMembers } from './known-members.ts';
 import { amongWriters } from './writers.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Value } from '../../crdt/value.ts';
 import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { DecisionRecord } from './decision-record.ts';
 import { Groups, spaceId, type Tab } from './groups.testing.ts';
 

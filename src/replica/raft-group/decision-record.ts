@@ -12,8 +12,8 @@ import type { Crypto } from '../../base/ports.ts';
 import type { Decision } from '../../consensus/machine/bookings.ts';
 import type { WishState } from '../../consensus/machine/commands.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { Gate } from '../locks/gate.ts';
-import type { Group } from './group.ts';
+import type { Gate } from '../access/gate.ts';
+import type { Group } from './raft-group.ts';
 import { locksHashOf } from './writers.ts';
 import type { Conflict } from '../../consensus/voters/epoch.ts';
 import {

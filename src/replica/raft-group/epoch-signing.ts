@@ -6,7 +6,7 @@ import { fromHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { compareEpochs, type EpochRecord } from '../../consensus/voters/epoch.ts';
 import type { Token } from '../effects.ts';
-import { signedBytes, type Charter, type UnsignedCharter } from './charter.ts';
+import { signedBytes, type Charter, type UnsignedCharter } from './epoch-record.ts';
 import type { GroupHost } from './config.ts';
 import { locksHashOf, mayWrite } from './writers.ts';
 

@@ -12,14 +12,14 @@ import { type Driver, emptyLog, foundingLog } from '../../consensus/raft/driver.
 import type { Decision } from '../../consensus/machine/bookings.ts';
 import { Machine } from '../../consensus/machine/machine.ts';
 import { recover } from '../../consensus/voters/epoch.ts';
-import { memberIdOf, type Charter } from './charter.ts';
-import { CharterSigning } from './charter-signing.ts';
+import { memberIdOf, type Charter } from './epoch-record.ts';
+import { CharterSigning } from './epoch-signing.ts';
 import type { GroupHost } from './config.ts';
-import { firstSeat } from './first-seat.ts';
+import { firstSeat } from './primary-tab.ts';
 import { inFirstTerms, Renewal, withoutRevisions, type OldGroup } from './renewal.ts';
 import { notCancelled, type RecoveryRefusal } from './view.ts';
 import { locksHashOf, mayWrite } from './writers.ts';
-import type { GroupParts } from './group-parts.ts';
+import type { GroupParts } from './context.ts';
 import { lastTermOf, type LocalMember } from './local-member.ts';
 
 export class Epochs {

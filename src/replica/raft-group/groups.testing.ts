@@ -9,7 +9,7 @@ import { Counters } from '../../base/trace.ts';
 import { policyBoundsDefault } from '../../consensus/voters/policy.ts';
 import { MemoryStore } from '../../storage/memory-store.ts';
 import type { StoredSpace } from '../../storage/store.ts';
-import { nobleCrypto as crypto } from '../../sync/crypto.ts';
+import { nobleCrypto as crypto } from '../../base/crypto.ts';
 import type { Effect } from '../effects.ts';
 import { GroupClient } from './client.ts';
 import {
@@ -19,8 +19,8 @@ import {
   type GroupTold,
   type ReachedPeer,
 } from './config.ts';
-import { nonceBytes } from './charter.ts';
-import { Group } from './group.ts';
+import { nonceBytes } from './epoch-record.ts';
+import { Group } from './raft-group.ts';
 import type { Traits } from './messages.ts';
 import { renewSeat } from './rows.ts';
 

@@ -4,7 +4,7 @@
 import { equalBytes } from '../../base/bytes.ts';
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { MemberId } from '../../consensus/member.ts';
-import { memberIdOf } from './charter.ts';
+import { memberIdOf } from './epoch-record.ts';
 import type { GroupHost, ReachedPeer } from './config.ts';
 import type { Standing } from './messages.ts';
 

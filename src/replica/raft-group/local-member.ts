@@ -7,15 +7,15 @@ import { toHex } from '../../base/bytes.ts';
 import { Driver, emptyLog, inheritedLog, type DriverEffect } from '../../consensus/raft/driver.ts';
 import type { StoredLog } from '../../consensus/raft/log-storage.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
-import { charterIdOf, memberIdOf, nonceBytes, type Charter } from './charter.ts';
+import { charterIdOf, memberIdOf, nonceBytes, type Charter } from './epoch-record.ts';
 import type { GroupHost, GroupTold } from './config.ts';
 import type { Standing } from './messages.ts';
 import { Questions } from './questions.ts';
 import { readSeat, SeatWriter, withoutLocked, type Seat } from './rows.ts';
-import { nowhere } from './group-sender.ts';
+import { nowhere } from './sender.ts';
 import { shownRole, supersededView, viewOf, type GroupView, type LaterEpoch } from './view.ts';
 import { RowQueue } from './row-queue.ts';
-import type { GroupParts } from './group-parts.ts';
+import type { GroupParts } from './context.ts';
 
 export class LocalMember {
   readonly writes: RowQueue;

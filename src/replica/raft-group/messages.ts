@@ -13,7 +13,7 @@ import {
   signatureBytes,
   writeCharter,
   type Charter,
-} from './charter.ts';
+} from './epoch-record.ts';
 
 const codes = { standing: 0xd1, frame: 0xd2, charter: 0xd3, relayed: 0xd4 } as const;
 

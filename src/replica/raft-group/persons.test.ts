@@ -8,7 +8,7 @@ import { describe, expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';
 import type { Version } from '../../consensus/machine/commands.ts';
-import { nobleCrypto as crypto } from '../../sync/crypto.ts';
+import { nobleCrypto as crypto } from '../../base/crypto.ts';
 import { personKeyOf } from './person-keys.ts';
 import {
   decodePersonRecord,

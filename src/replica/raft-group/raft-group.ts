@@ -1,7 +1,7 @@
 /**
  * A space's Raft group, as one replica takes part in it: requests, inputs and the leader's duties.
  * `local-member.ts` runs the member, `epochs.ts` founds and recovers groups, and
- * `group-receiver.ts` routes messages.
+ * `receiver.ts` routes messages.
  *
  * It is loaded lazily and attached by `Replica.join`. Earlier messages are dropped, and peers resend.
  */
@@ -14,15 +14,15 @@ import type { SoleVoter } from '../../consensus/voters/policy.ts';
 import type { CommitResult } from '../../storage/store.ts';
 import type { Token } from '../effects.ts';
 import { thereMinutesOf } from './attendance.ts';
-import type { Charter } from './charter.ts';
+import type { Charter } from './epoch-record.ts';
 import type { GroupConfig, GroupHost } from './config.ts';
 import { Leadership } from './leadership.ts';
 import { devicesIn, type PlacesInHand } from './places-in-hand.ts';
 import type { GroupView, LaterEpoch, RecoveryRefusal } from './view.ts';
 import { rankOf } from './writers.ts';
 import { Epochs } from './epochs.ts';
-import { groupPartsOf, type GroupParts } from './group-parts.ts';
-import { GroupReceiver } from './group-receiver.ts';
+import { groupPartsOf, type GroupParts } from './context.ts';
+import { GroupReceiver } from './receiver.ts';
 import { LocalMember } from './local-member.ts';
 
 export class Group {

@@ -1,9 +1,9 @@
 /** Decodes the messages of a group, direct or relayed, and routes them. */
 import type { ReplicaId } from '../../base/ids.ts';
-import type { CharterSigning } from './charter-signing.ts';
+import type { CharterSigning } from './epoch-signing.ts';
 import type { GroupHost } from './config.ts';
 import { decodeGroupMessage, type GroupMessage } from './messages.ts';
-import type { GroupParts } from './group-parts.ts';
+import type { GroupParts } from './context.ts';
 import type { LocalMember } from './local-member.ts';
 
 export class GroupReceiver {

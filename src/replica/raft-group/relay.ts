@@ -1,7 +1,7 @@
 /**
  * Words between members that have no link with each other: beyond eight members, and where a road
  * between two is blocked. Each goes to the neighbour through whom membership's records reach the
- * addressee, who passes it on in the same way (docs/adr/0021-relayed-words.md).
+ * addressee, who passes it on in the same way (docs/adr/0021-relayed-notices.md).
  *
  *     send ──▶ signed ──▶ neighbour ── passed on, unread ──▶ … ──▶ addressee: verified ──▶ delivered as if it had come on a link
  *

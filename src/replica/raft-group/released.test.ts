@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { releasedUrl } from '../../../e2e/released/unpack.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { Group } from './group.ts';
+import { Group } from './raft-group.ts';
 import { Groups, type Tab } from './groups.testing.ts';
 
 const { Group: Released } = await import(/* @vite-ignore */ releasedUrl('a15199c', 'group.mjs'));

@@ -27,7 +27,7 @@ import {
 } from '../../consensus/raft/stored-codec.ts';
 import type { Booked } from '../../consensus/machine/bookings.ts';
 import type { AgreementRow, StoredSpace, StoreTransaction } from '../../storage/store.ts';
-import { nonceBytes, readCharter, writeCharter, type Charter } from './charter.ts';
+import { nonceBytes, readCharter, writeCharter, type Charter } from './epoch-record.ts';
 
 const version = 1;
 const kinds = { member: 0, snapshot: 1, entry: 2, before: 3, attendance: 4, inHand: 5 } as const;
@@ -59,7 +59,7 @@ function keyOf(seat: number, kind: number, index?: number): Uint8Array {
   return key;
 }
 const seatOf = (key: Uint8Array): number => ((key[0] ?? 0) << 8) | (key[1] ?? 0);
-/** Of the device (first-seat.ts): no member's, so they outlive them, and none is lost with them. */
+/** Of the device (primary-tab.ts): no member's, so they outlive them, and none is lost with them. */
 export const attendanceKeyOf = (seat: number): Uint8Array => keyOf(seat, kinds.attendance);
 export const inHandKeyOf = (seat: number): Uint8Array => keyOf(seat, kinds.inHand);
 const isMembers = (key: Uint8Array, seat: number): boolean =>

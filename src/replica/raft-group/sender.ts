@@ -7,7 +7,7 @@ import { equalBytes } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import type { LinkId } from '../../net/transport.ts';
-import type { Charter } from './charter.ts';
+import type { Charter } from './epoch-record.ts';
 import type { GroupHost } from './config.ts';
 import { encodeCharterMessage, encodeFrame, encodeStanding, type Standing } from './messages.ts';
 import { laneOf, type Relay } from './relay.ts';

@@ -5,7 +5,7 @@
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
-import { locksHashBytes, type Charter } from './charter.ts';
+import { locksHashBytes, type Charter } from './epoch-record.ts';
 import type { GroupHost } from './config.ts';
 
 export function amongWriters(host: GroupHost): GroupHost {

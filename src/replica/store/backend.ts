@@ -1,8 +1,8 @@
 /** What the store needs of a group. The simulator and the Lab supply their own. */
 import type { Command, Result } from '../../consensus/machine/commands.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
-import type { Answer, GroupClient } from '../group/client.ts';
-import type { Group } from '../group/group.ts';
+import type { Answer, GroupClient } from '../raft-group/client.ts';
+import type { Group } from '../raft-group/raft-group.ts';
 
 export interface StoreState {
   readonly machine: Machine;

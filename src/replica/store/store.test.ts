@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
 import { ClientTransaction, prefixRange } from '../../consensus/machine/client-transaction.ts';
 import { Machine } from '../../consensus/machine/machine.ts';
-import { Groups, stepMs, type Tab } from '../group/groups.testing.ts';
+import { Groups, stepMs, type Tab } from '../raft-group/groups.testing.ts';
 import { Client, oneDecider } from './clients.testing.ts';
 import { appRange } from './keys.ts';
 import { acquireLock, type LockLease } from './lock.ts';

@@ -6,10 +6,10 @@
  * The group's own word counts wherever it is known. An answer is one of its epoch: people who go on
  * without a lost majority may decide otherwise, and then it says nothing.
  */
-import type { Document } from '../crdt/document/document.ts';
-import type { Value } from '../crdt/value.ts';
-import type { WishState } from '../replica/group/client.ts';
-import type { GroupView } from '../replica/group/view.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { Value } from '../../crdt/value.ts';
+import type { WishState } from '../../replica/raft-group/client.ts';
+import type { GroupView } from '../../replica/raft-group/view.ts';
 import { placesMax } from './booking-sheet.ts';
 
 export type Answer =

@@ -1,10 +1,10 @@
 /** Booking sheets: what is in the document, and what the screen says of it. */
 import { expect, test } from 'vitest';
-import type { DeviceId, DocumentId } from '../base/ids.ts';
-import { documentOf, syncAll } from '../crdt/document/shared.testing.ts';
-import type { GroupView } from '../replica/group/view.ts';
-import { awaySinceMs } from '../app/documents/bookings/take-over.ts';
-import { awaitedOf, decidingWords, wishWords, wouldCopyHelp } from '../ui/booking-words.ts';
+import type { DeviceId, DocumentId } from '../../base/ids.ts';
+import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
+import type { GroupView } from '../../replica/raft-group/view.ts';
+import { awaySinceMs } from '../../app/documents/bookings/take-over.ts';
+import { awaitedOf, decidingWords, wishWords, wouldCopyHelp } from '../../ui/booking-strings.ts';
 import {
   addBookable,
   addPlaces,
@@ -15,8 +15,8 @@ import {
   withdrawWish,
   type Bookable,
 } from './booking-sheet.ts';
-import { bookingsAsMarkdown } from '../workspace/export/sheet-export.ts';
-import { restoreNode, trashNode } from '../workspace/model/edits.ts';
+import { bookingsAsMarkdown } from '../../workspace/export/sheet-export.ts';
+import { restoreNode, trashNode } from '../../workspace/model/edits.ts';
 
 const sheetId = 'e'.repeat(32) as DocumentId;
 const device = (n: number) => n.toString(16).padStart(32, '0') as DeviceId;

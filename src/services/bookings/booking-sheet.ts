@@ -8,15 +8,15 @@
  * decided once. What the group has answered to a wish that another device carried to it travels
  * back in here, with the epoch for which it is true (`answers.ts`).
  */
-import { toHex } from '../base/bytes.ts';
-import type { DeviceId, DocumentId } from '../base/ids.ts';
-import { isId } from '../base/ids.ts';
-import type { OpId } from '../crdt/context.ts';
-import type { Document } from '../crdt/document/document.ts';
-import type { Value } from '../crdt/value.ts';
-import type { WishState } from '../replica/group/client.ts';
-import { byTime, decodeSpan, encodeSpan, type Dated, groupDuplicates } from '../base/time-span.ts';
-import { cleanTitle, keyOf } from '../base/values.ts';
+import { toHex } from '../../base/bytes.ts';
+import type { DeviceId, DocumentId } from '../../base/ids.ts';
+import { isId } from '../../base/ids.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { Value } from '../../crdt/value.ts';
+import type { WishState } from '../../replica/raft-group/client.ts';
+import { byTime, decodeSpan, encodeSpan, type Dated, groupDuplicates } from '../../base/time-span.ts';
+import { cleanTitle, keyOf } from '../../base/values.ts';
 import { pickSlotValues, readSlotValues, type OrSlotValueKey, type SlotValues } from './slot-values.ts';
 
 /** Places of one thing: a hall's seats. What is drawn as a button each must stay drawable. */

@@ -1,12 +1,12 @@
 /** Real desks, sheets and group members. The sheets sync only when a test says so, so the group is always ahead. */
-import type { DocumentId } from '../base/ids.ts';
-import type { Document } from '../crdt/document/document.ts';
-import { documentOf, syncAll } from '../crdt/document/shared.testing.ts';
-import { Groups, type Tab } from '../replica/group/groups.testing.ts';
-import { datedTitle, encodeSpan, type Dated } from '../base/time-span.ts';
+import type { DocumentId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
+import { Groups, type Tab } from '../../replica/raft-group/groups.testing.ts';
+import { datedTitle, encodeSpan, type Dated } from '../../base/time-span.ts';
 import { addWish, readBookings, sheetTree } from './booking-sheet.ts';
 import { slotEdits } from './dated-slots.ts';
-import { WishDesk } from './wish-desk.ts';
+import { WishDesk } from './request-submitter.ts';
 
 export const sheetId = 'e'.repeat(32) as DocumentId;
 const at = (hour: number): Dated => ({

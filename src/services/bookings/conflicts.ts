@@ -2,9 +2,9 @@
  * Places that two epochs confirmed to two people. The evidence is in a member of the losing epoch or in
  * the decision record, and does not last. Whoever has it writes the conflict into the sheet.
  */
-import type { DocumentId } from '../base/ids.ts';
-import type { Document } from '../crdt/document/document.ts';
-import type { GroupView } from '../replica/group/view.ts';
+import type { DocumentId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { GroupView } from '../../replica/raft-group/view.ts';
 import { readWishes } from './booking-sheet.ts';
 
 type Conflicts = GroupView['conflicts'];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { SeededRandom } from '../base/random.ts';
-import { syncAll } from '../crdt/document/shared.testing.ts';
+import { SeededRandom } from '../../base/random.ts';
+import { syncAll } from '../../crdt/document/shared.testing.ts';
 import { readBookings, sheetTree, withdrawWish } from './booking-sheet.ts';
 import { club, sheetId } from './club.testing.ts';
 import { setOfflineSignUp } from './held-tickets.ts';

@@ -6,15 +6,15 @@
  * So a date is **claimed** for one node by compare-and-set in the group's store, and every request for
  * the date is submitted for that node, its **holder** (ADR 73).
  */
-import { textUpTo, utf8 } from '../base/bytes.ts';
-import { decode, Writer } from '../base/codec.ts';
-import { crc32 } from '../base/crc32.ts';
-import type { DocumentId, ReplicaId } from '../base/ids.ts';
-import { counterMax, storeKeyBytesMax } from '../base/limits.ts';
-import type { OpId } from '../crdt/context.ts';
-import type { Document } from '../crdt/document/document.ts';
-import type { GroupClient } from '../replica/group/client.ts';
-import { groupDuplicates, identityOf } from '../base/time-span.ts';
+import { textUpTo, utf8 } from '../../base/bytes.ts';
+import { decode, Writer } from '../../base/codec.ts';
+import { crc32 } from '../../base/crc32.ts';
+import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import { counterMax, storeKeyBytesMax } from '../../base/limits.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { GroupClient } from '../../replica/raft-group/client.ts';
+import { groupDuplicates, identityOf } from '../../base/time-span.ts';
 import {
   largest,
   ownersOf,

@@ -7,11 +7,11 @@
  * which are its children in the tree. Older versions read only top-level nodes. They show the seats and
  * book the same resource and place, so no slot is given out twice (ADR 56).
  */
-import { resourcesMax } from '../base/limits.ts';
-import type { OpId } from '../crdt/context.ts';
-import type { Document } from '../crdt/document/document.ts';
-import { datedTitle, encodeSpan, spanText, type Dated } from '../base/time-span.ts';
-import { cleanTitle, keyOf } from '../base/values.ts';
+import { resourcesMax } from '../../base/limits.ts';
+import type { OpId } from '../../crdt/context.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { datedTitle, encodeSpan, spanText, type Dated } from '../../base/time-span.ts';
+import { cleanTitle, keyOf } from '../../base/values.ts';
 import { addBookable, placesMax, sheetTree } from './booking-sheet.ts';
 import { pickSlotValues, type SlotValues } from './slot-values.ts';
 

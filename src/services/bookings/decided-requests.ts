@@ -2,8 +2,8 @@
  * What became of wishes, as a person may be told: only what this device's disk has, too, since a
  * decision that was shown outlives a crash.
  */
-import type { WishState } from '../replica/group/client.ts';
-import type { Group } from '../replica/group/group.ts';
+import type { WishState } from '../../replica/raft-group/client.ts';
+import type { Group } from '../../replica/raft-group/raft-group.ts';
 
 interface Decided {
   readonly type: WishState['type'];

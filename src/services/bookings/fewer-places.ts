@@ -3,7 +3,7 @@
  * lowers that number, and released members would refuse a command that does. So a request for any
  * place counts the owners first, under a lock that keeps other devices from counting at the same time.
  */
-import type { GroupClient } from '../replica/group/client.ts';
+import type { GroupClient } from '../../replica/raft-group/client.ts';
 
 const lockMs = 15_000;
 

@@ -1,5 +1,5 @@
 /** Offline sign-up: whether devices hold some of a sheet's tickets, and how an organiser takes them back (BOOK4). */
-import type { Document } from '../crdt/document/document.ts';
+import type { Document } from '../../crdt/document/document.ts';
 
 /** True unless it was turned off, as for the sheets of earlier versions. */
 export const hasOfflineSignUp = (document: Document): boolean => document.root.get('offlineSignUp') !== false;

@@ -2,12 +2,12 @@
  * The decisions that a device may show. They come from the decider's record where that is ahead, from
  * the device's own member, from answers in a sheet, and last from the group before a key change.
  */
-import type { WishState } from '../replica/group/client.ts';
-import type { DecisionRecord } from '../replica/group/decision-record.ts';
-import type { Group } from '../replica/group/group.ts';
+import type { WishState } from '../../replica/raft-group/client.ts';
+import type { DecisionRecord } from '../../replica/raft-group/decision-record.ts';
+import type { Group } from '../../replica/raft-group/raft-group.ts';
 import type { Decisions } from './booking-sheet.ts';
-import type { DecidedWishes } from './decided-wishes.ts';
-import type { WishDesk } from './wish-desk.ts';
+import type { DecidedWishes } from './decided-requests.ts';
+import type { WishDesk } from './request-submitter.ts';
 
 interface Sources {
   readonly decided: DecidedWishes;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { DeviceId, DocumentId } from '../base/ids.ts';
-import { documentOf } from '../crdt/document/shared.testing.ts';
+import type { DeviceId, DocumentId } from '../../base/ids.ts';
+import { documentOf } from '../../crdt/document/shared.testing.ts';
 import { addBookable, addWish, readBookables } from './booking-sheet.ts';
 import { PlacesAlike } from './places-alike.ts';
 

@@ -1,17 +1,17 @@
 /**
  * Places that are alike, such as tickets: some are booked ahead and given out by this device alone
- * (`src/replica/group/places-in-hand.ts`). Sheets say what is alike, and whether what was given out
+ * (`src/replica/raft-group/places-in-hand.ts`). Sheets say what is alike, and whether what was given out
  * has come into one: a page may have been killed in between.
  */
-import type { DeviceId, DocumentId } from '../base/ids.ts';
-import type { Document } from '../crdt/document/document.ts';
-import type { GroupClient } from '../replica/group/client.ts';
+import type { DeviceId, DocumentId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { GroupClient } from '../../replica/raft-group/client.ts';
 import { deviceOf, readBookables, type Bookable } from './booking-sheet.ts';
 import { hasOfflineSignUp, releasedTickets } from './held-tickets.ts';
 
 /** By then a wish is on the disk, */
 const keptAfterMs = 5000;
-/** and what is in no sheet will not come into one: it is not used after 30 s (local-group.ts). */
+/** and what is in no sheet will not come into one: it is not used after 30 s (local-raft-group.ts). */
 const lostAfterMs = 60_000;
 
 /** True in a sheet with a guest link. Its tickets are handed back, or guests would be refused while some are left. */

@@ -2,9 +2,9 @@
  * The requests of one sheet, parsed once. A sheet keeps every request that was ever made, so reading
  * all of them after each change would make a booking cost more than the one before.
  */
-import type { DocumentId } from '../base/ids.ts';
-import type { Document } from '../crdt/document/document.ts';
-import type { DocumentChange } from '../crdt/document/messages.ts';
+import type { DocumentId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { DocumentChange } from '../../crdt/document/messages.ts';
 import { readWishes, sheetTree, type Wish } from './booking-sheet.ts';
 
 /** `reset`: slots or earlier requests have changed in a way that affects others, so all were read again. */

@@ -2,7 +2,7 @@
  * Chooses which open requests of a sheet to submit to the group now. It is pure: `SheetDesk` gathers
  * the facts and carries out the plan. The rules are BOOK1 to BOOK4 in SPEC.md.
  */
-import type { WishState } from '../replica/group/client.ts';
+import type { WishState } from '../../replica/raft-group/client.ts';
 import type { Wish } from './booking-sheet.ts';
 
 export interface OpenRequest {

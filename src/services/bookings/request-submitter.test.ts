@@ -1,12 +1,12 @@
 /** Who asks for which wish, and when. The group here is a list of what it was asked. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { DeviceId, DocumentId } from '../base/ids.ts';
-import { PlainSession } from '../app/testing/plain-session.ts';
-import { device } from '../app/testing/plain-status.ts';
-import { addDocument } from '../workspace/model/catalogue.ts';
+import type { DeviceId, DocumentId } from '../../base/ids.ts';
+import { PlainSession } from '../../app/testing/plain-session.ts';
+import { device } from '../../app/testing/plain-status.ts';
+import { addDocument } from '../../workspace/model/catalogue.ts';
 import { addBookable, addWish, readBookings, withdrawWish } from './booking-sheet.ts';
-import { sheetsOf } from '../space/services/bookings.ts';
-import { isAmong, WishDesk } from './wish-desk.ts';
+import { sheetsOf } from '../../space/services/bookings.ts';
+import { isAmong, WishDesk } from './request-submitter.ts';
 
 const sheetId = 'e'.repeat(32) as DocumentId;
 let session: PlainSession;

@@ -3,16 +3,16 @@
  * may be offline when the decider is reached. The group decides each name once, so any number of devices
  * can submit the same request. Each sheet has a `SheetDesk`, and SPEC.md has the rules.
  */
-import type { DeviceId, DocumentId } from '../base/ids.ts';
-import type { GroupClient, WishState } from '../replica/group/client.ts';
-import type { SyncStatus } from '../replica/status.ts';
+import type { DeviceId, DocumentId } from '../../base/ids.ts';
+import type { GroupClient, WishState } from '../../replica/raft-group/client.ts';
+import type { SyncStatus } from '../../replica/status.ts';
 import { hasAnswer, readAnswer, type Answer } from './answers.ts';
 import { readWishes, type Wish } from './booking-sheet.ts';
 import { noteConflicts, unnoted } from './conflicts.ts';
-import type { Asker, Sheets, Timers } from './desk-ports.ts';
+import type { Asker, Sheets, Timers } from './submitter-ports.ts';
 import { PlacesAlike } from './places-alike.ts';
 import { noteSeen } from './seen-confirmations.ts';
-import { needsDecision, SheetDesk } from './sheet-desk.ts';
+import { needsDecision, SheetDesk } from './sheet-submitter.ts';
 import { moveUp } from './waiting-list.ts';
 
 export const isAmong = (peers: SyncStatus['peers'], device: DeviceId): boolean =>

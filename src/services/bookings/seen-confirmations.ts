@@ -3,9 +3,9 @@
  * that removes the decider cuts off its last entries, and a member's own state is not applied again without a leader.
  * So the author's device notes the place in the request.
  */
-import type { DeviceId } from '../base/ids.ts';
-import type { Document } from '../crdt/document/document.ts';
-import type { GroupView } from '../replica/group/view.ts';
+import type { DeviceId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { GroupView } from '../../replica/raft-group/view.ts';
 import type { Decisions, Wish } from './booking-sheet.ts';
 
 /** In one transaction. The next pass notes the rest. */

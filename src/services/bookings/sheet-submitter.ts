@@ -1,8 +1,8 @@
-/** Submits the open requests of one sheet. It owns the timers and the calls to the group; wish-planner.ts chooses. */
-import { isGuestId, type DocumentId } from '../base/ids.ts';
-import type { Document } from '../crdt/document/document.ts';
-import type { GroupClient, WishState } from '../replica/group/client.ts';
-import { releaseKeyOf } from '../replica/group/person-keys.ts';
+/** Submits the open requests of one sheet. It owns the timers and the calls to the group; request-planner.ts chooses. */
+import { isGuestId, type DocumentId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { GroupClient, WishState } from '../../replica/raft-group/client.ts';
+import { releaseKeyOf } from '../../replica/raft-group/person-keys.ts';
 import { answerIn, readAnswer, writeAnswer } from './answers.ts';
 import {
   confirmWish,
@@ -14,13 +14,13 @@ import {
   type Wish,
 } from './booking-sheet.ts';
 import { DateClaims } from './date-claims.ts';
-import { isOnline, type Asker, type SheetValues, type Timers } from './desk-ports.ts';
+import { isOnline, type Asker, type SheetValues, type Timers } from './submitter-ports.ts';
 import { bookWithinPlaces } from './fewer-places.ts';
 import { hasOfflineSignUp } from './held-tickets.ts';
 import { SeenConfirmations } from './seen-confirmations.ts';
 import { jointBookings, nextStep } from './together.ts';
-import { WishIndex } from './wish-index.ts';
-import { planSubmissions, type OpenRequest, type Supply } from './wish-planner.ts';
+import { WishIndex } from './request-index.ts';
+import { planSubmissions, type OpenRequest, type Supply } from './request-planner.ts';
 
 /** After a submission that was refused or got no answer. */
 const retryMs = 2000;

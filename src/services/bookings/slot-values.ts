@@ -5,7 +5,7 @@
  * There is none yet. A slot's title, kind, places and time are not of this sort: they decide what a booking request
  * gets, so each has rules of its own (`booking-sheet.ts`).
  */
-import { cleanTitle } from '../base/values.ts';
+import { cleanTitle } from '../../base/values.ts';
 
 interface Declaration {
   /** In English, for exports. */

@@ -1,8 +1,8 @@
 /** What `WishDesk` needs from the runtime, the Lab or a test. */
-import type { DeviceId, DocumentId } from '../base/ids.ts';
-import type { Document } from '../crdt/document/document.ts';
-import type { WishState } from '../replica/group/client.ts';
-import type { GroupView } from '../replica/group/view.ts';
+import type { DeviceId, DocumentId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import type { WishState } from '../../replica/raft-group/client.ts';
+import type { GroupView } from '../../replica/raft-group/view.ts';
 
 export interface SheetValues {
   readonly document: Document;

@@ -1,12 +1,12 @@
 /** Joint bookings on real desks and the real rules of bookings, with a seed deciding what happens when. */
 import { expect, test } from 'vitest';
-import type { DeviceId, DocumentId } from '../base/ids.ts';
-import { SeededRandom } from '../base/random.ts';
-import { Bookings } from '../consensus/machine/bookings.ts';
-import type { Result } from '../consensus/machine/commands.ts';
-import type { Document } from '../crdt/document/document.ts';
-import { documentOf, syncAll } from '../crdt/document/shared.testing.ts';
-import { EventHeap } from '../sim/event-heap.ts';
+import type { DeviceId, DocumentId } from '../../base/ids.ts';
+import { SeededRandom } from '../../base/random.ts';
+import { Bookings } from '../../consensus/machine/bookings.ts';
+import type { Result } from '../../consensus/machine/commands.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
+import { EventHeap } from '../../base/event-heap.ts';
 import {
   addBookable,
   addWish,
@@ -19,7 +19,7 @@ import {
   type Bookable,
 } from './booking-sheet.ts';
 import { nextStep } from './together.ts';
-import { WishDesk } from './wish-desk.ts';
+import { WishDesk } from './request-submitter.ts';
 
 const sheetId = 'e'.repeat(32) as DocumentId;
 const holdMs = 10_000;

@@ -9,7 +9,7 @@
  * 3. *Cancel.* If a part is taken, runs out or is withdrawn, the others are withdrawn, even those
  *    that are confirmed already.
  */
-import type { WishState } from '../replica/group/client.ts';
+import type { WishState } from '../../replica/raft-group/client.ts';
 import type { Wish } from './booking-sheet.ts';
 
 /** Each part costs a round trip, and all must be held before the first hold runs out. */

@@ -1,13 +1,13 @@
 /** Two devices with real documents, and the group's real state machine between them. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { twoDevices } from '../app/testing/two-devices.ts';
-import type { SpaceSession } from '../app/session/space-session.ts';
-import type { DocumentId } from '../base/ids.ts';
-import { resourcesMax } from '../base/limits.ts';
-import { Bookings } from '../consensus/machine/bookings.ts';
-import { restoreNode, trashNode } from '../workspace/model/edits.ts';
-import type { Dated } from '../base/time-span.ts';
+import { twoDevices } from '../../app/testing/two-devices.ts';
+import type { SpaceSession } from '../../app/session/space-session.ts';
+import type { DocumentId } from '../../base/ids.ts';
+import { resourcesMax } from '../../base/limits.ts';
+import { Bookings } from '../../consensus/machine/bookings.ts';
+import { restoreNode, trashNode } from '../../workspace/model/edits.ts';
+import type { Dated } from '../../base/time-span.ts';
 import {
   addBookable,
   addWish,

@@ -9,9 +9,9 @@
  * A guest's entry has a single attempt, under the name that their request has anyway (BOOK8). Released versions
  * withdraw any other wish of that guest, and add that one if it is missing.
  */
-import { toHex } from '../base/bytes.ts';
-import type { DeviceId, DocumentId } from '../base/ids.ts';
-import type { Document } from '../crdt/document/document.ts';
+import { toHex } from '../../base/bytes.ts';
+import type { DeviceId, DocumentId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
 import {
   addWish,
   deviceOf,

@@ -1,6 +1,6 @@
 /** The setting for who confirms a space's bookings (VOTE11, VOTE12). It is in the catalogue, so it can be changed offline. */
-import { isId, type DeviceId } from '../base/ids.ts';
-import type { Document } from '../crdt/document/document.ts';
+import { isId, type DeviceId } from '../../base/ids.ts';
+import type { Document } from '../../crdt/document/document.ts';
 
 /** A device stands for its person. */
 export type ConfirmerChoice = DeviceId | 'majority';

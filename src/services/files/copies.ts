@@ -8,8 +8,8 @@ import {
   type CopyRecord,
   type FileId,
   type UpdateResult,
-} from '../storage/file-store.ts';
-import { isWhole } from '../storage/whole-copy.ts';
+} from '../../storage/file-store.ts';
+import { isWhole } from '../../storage/whole-copy.ts';
 import { hashIn } from './manifest.ts';
 import type { NodeContext } from './ports.ts';
 

@@ -1,8 +1,8 @@
 /** One file that is being fetched: which slices were asked for, which have come, and from whom. */
-import { backoffMs } from '../base/backoff.ts';
-import type { DeviceId } from '../base/ids.ts';
-import type { LinkId } from '../net/transport.ts';
-import { hasPiece, type CopyRecord, type FileId } from '../storage/file-store.ts';
+import { backoffMs } from '../../base/backoff.ts';
+import type { DeviceId } from '../../base/ids.ts';
+import type { LinkId } from '../../net/transport.ts';
+import { hasPiece, type CopyRecord, type FileId } from '../../storage/file-store.ts';
 import type { FileMessage } from './messages.ts';
 import type { FilePeer, NodeContext } from './ports.ts';
 

@@ -5,9 +5,9 @@
  * Devices that fetch a file at the same time ask their predecessor, so the first holder uploads it
  * once. That is the pipeline of chain replication (van Renesse and Schneider 2004) without its reads.
  */
-import type { LinkId } from '../net/transport.ts';
-import type { FileId } from '../storage/file-store.ts';
-import { isWhole } from '../storage/whole-copy.ts';
+import type { LinkId } from '../../net/transport.ts';
+import type { FileId } from '../../storage/file-store.ts';
+import { isWhole } from '../../storage/whole-copy.ts';
 import { AskWindow } from './ask-window.ts';
 import type { Copies } from './copies.ts';
 import { Download, type Want } from './download.ts';

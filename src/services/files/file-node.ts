@@ -2,12 +2,12 @@
  * The files of one tab or process: begin here. It runs beside the replica, on the same links. The
  * log says which files exist (`setList`); this node moves and keeps their bytes.
  */
-import { assertNever } from '../base/assert.ts';
-import { backoffMs } from '../base/backoff.ts';
-import type { DeviceId } from '../base/ids.ts';
-import type { LinkId } from '../net/transport.ts';
-import type { CopyRecord, FileId, UpdateResult } from '../storage/file-store.ts';
-import { isWhole } from '../storage/whole-copy.ts';
+import { assertNever } from '../../base/assert.ts';
+import { backoffMs } from '../../base/backoff.ts';
+import type { DeviceId } from '../../base/ids.ts';
+import type { LinkId } from '../../net/transport.ts';
+import type { CopyRecord, FileId, UpdateResult } from '../../storage/file-store.ts';
+import { isWhole } from '../../storage/whole-copy.ts';
 import { Copies } from './copies.ts';
 import { Downloads } from './downloads.ts';
 import { decodeFileMessage, encodeFileMessage } from './messages.ts';

@@ -1,6 +1,6 @@
 /** The first piece of a file: its size and the hashes of the others. */
-import { toHex } from '../base/bytes.ts';
-import { Writer } from '../base/codec.ts';
+import { toHex } from '../../base/bytes.ts';
+import { Writer } from '../../base/codec.ts';
 import { hashBytes, sizeBytes } from './layout.ts';
 
 export function encodeManifest(size: number, hashes: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { toHex } from '../base/bytes.ts';
-import { singleFrame } from '../net/frames.ts';
-import { isFileMessage } from '../net/transport.ts';
+import { toHex } from '../../base/bytes.ts';
+import { singleFrame } from '../../net/frames.ts';
+import { isFileMessage } from '../../net/transport.ts';
 import { standardLayout } from './layout.ts';
 import { decodeFileMessage, encodeFileMessage, type FileMessage } from './messages.ts';
 

@@ -1,7 +1,7 @@
 /** What devices say about files, on the data lane. See docs/protocols/files.md. */
-import { assertNever } from '../base/assert.ts';
-import { decode, Writer, type Decoded, type Reader } from '../base/codec.ts';
-import type { FileId } from '../storage/file-store.ts';
+import { assertNever } from '../../base/assert.ts';
+import { decode, Writer, type Decoded, type Reader } from '../../base/codec.ts';
+import type { FileId } from '../../storage/file-store.ts';
 
 /** `protected`: yes, and the browser has promised not to evict the copy. */
 const verdicts = ['no', 'checking', 'yes', 'protected'] as const;

@@ -5,8 +5,8 @@
  * a home that lacks the file is away, the next reachable device stands in for it: hinted handoff
  * (DeCandia et al. 2007, section 4.6).
  */
-import type { DeviceId } from '../base/ids.ts';
-import type { FileId } from '../storage/file-store.ts';
+import type { DeviceId } from '../../base/ids.ts';
+import type { FileId } from '../../storage/file-store.ts';
 import { copiesWanted } from './policy.ts';
 
 /** How many devices store each file, and when it counts as safe. */

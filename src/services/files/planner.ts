@@ -3,10 +3,10 @@
  * the gap: downloads, releases of surplus copies, expiry of deleted files, and claims in the log.
  * It keeps no state that matters, so a crash at any point only delays it.
  */
-import { backoffMs } from '../base/backoff.ts';
-import type { DeviceId } from '../base/ids.ts';
-import type { CopyRecord, FileId } from '../storage/file-store.ts';
-import { isWhole } from '../storage/whole-copy.ts';
+import { backoffMs } from '../../base/backoff.ts';
+import type { DeviceId } from '../../base/ids.ts';
+import type { CopyRecord, FileId } from '../../storage/file-store.ts';
+import { isWhole } from '../../storage/whole-copy.ts';
 import type { Copies } from './copies.ts';
 import type { Want } from './download.ts';
 import { place, ranked } from './placement.ts';

@@ -1,5 +1,5 @@
 /** How many copies a file should have. A status needs this without the rest of placement.ts. */
-import type { DeviceId } from '../base/ids.ts';
+import type { DeviceId } from '../../base/ids.ts';
 import type { FileList, FilePolicy } from './placement.ts';
 
 export const defaultPolicy: FilePolicy = { copies: 3, safe: 'two' };

@@ -1,8 +1,8 @@
 /** What a `FileNode` is given. As in `ReplicaPorts`, an answer may take any time, but never comes within the call. */
-import type { DeviceId } from '../base/ids.ts';
-import type { Clock, Random } from '../base/ports.ts';
-import type { LinkId } from '../net/transport.ts';
-import type { CopyChange, FileId, UpdateResult } from '../storage/file-store.ts';
+import type { DeviceId } from '../../base/ids.ts';
+import type { Clock, Random } from '../../base/ports.ts';
+import type { LinkId } from '../../net/transport.ts';
+import type { CopyChange, FileId, UpdateResult } from '../../storage/file-store.ts';
 import type { Layout } from './layout.ts';
 import type { FileMessage } from './messages.ts';
 import type { Claim, FileList } from './placement.ts';

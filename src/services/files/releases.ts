@@ -7,10 +7,10 @@
  * take the last to withdraw: its k witnesses answered after that, so none of them has dropped its
  * copy. No clocks, locks or consensus are needed.
  */
-import { toHex } from '../base/bytes.ts';
-import type { DeviceId } from '../base/ids.ts';
-import type { LinkId } from '../net/transport.ts';
-import type { FileId } from '../storage/file-store.ts';
+import { toHex } from '../../base/bytes.ts';
+import type { DeviceId } from '../../base/ids.ts';
+import type { LinkId } from '../../net/transport.ts';
+import type { FileId } from '../../storage/file-store.ts';
 import type { Copies } from './copies.ts';
 import { nonceBytes, type FileMessage, type Verdict } from './messages.ts';
 import type { FilePeer, NodeContext } from './ports.ts';

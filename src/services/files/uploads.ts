@@ -1,6 +1,6 @@
 /** Answers requests for pieces. Nothing is sent that was not asked for, or that fails its hash. */
-import type { LinkId } from '../net/transport.ts';
-import { hasPiece, type FileId } from '../storage/file-store.ts';
+import type { LinkId } from '../../net/transport.ts';
+import { hasPiece, type FileId } from '../../storage/file-store.ts';
 import { ReadCache, type Copies } from './copies.ts';
 import { slicesMax, type FileMessage } from './messages.ts';
 import { ranked } from './placement.ts';

@@ -1,5 +1,5 @@
 /** A guest's whole answer. Its author is a stranger, so every field is checked (GUEST4). */
-import { plainLine } from '../base/plain-line.ts';
+import { plainLine } from '../../base/plain-line.ts';
 import { guestLimits } from './limits.ts';
 
 /** Yes, if need be, no. */

@@ -2,9 +2,9 @@
  * An answer in the inbox (GUEST2, GUEST4). Its key is agreed between the inbox and the guest, so the guest's other
  * devices can read it too. The signature is inside, because a fetch returns none.
  */
-import { concatBytes, toHex, utf8 } from '../base/bytes.ts';
-import { guestIdPrefix, type DeviceId } from '../base/ids.ts';
-import { isWeakKey } from '../base/weak-keys.ts';
+import { concatBytes, toHex, utf8 } from '../../base/bytes.ts';
+import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';
+import { isWeakKey } from '../../base/weak-keys.ts';
 import { parseAnswer, type GuestAnswer } from './answer.ts';
 import { derive, keyBytes, seal, signatureBytes, unseal, type LinkKeys, type Tools } from './keys.ts';
 import { guestLimits } from './limits.ts';

@@ -3,10 +3,10 @@
  * part of every mailbox exchange: also of a program's, and of a space that is open only to be locked or erased.
  */
 import type { Document } from '../../crdt/document/document.ts';
-import { decodeRequest } from '../../mailbox/messages.ts';
-import type { Gate } from '../../replica/locks/gate.ts';
-import { guestLimits } from '../limits.ts';
-import { fetchParts, HostFailure, idOf, store, type Host } from '../parts.ts';
+import { decodeRequest } from '../mailbox/messages.ts';
+import type { Gate } from '../../replica/access/gate.ts';
+import { guestLimits } from './limits.ts';
+import { fetchParts, HostFailure, idOf, store, type Host } from './parts.ts';
 import { isLive, readGuestLinks, type GuestLink } from './links.ts';
 
 /** Each costs a request whenever the space opens, so only the latest are checked. */

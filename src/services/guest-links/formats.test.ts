@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { toHex } from '../base/bytes.ts';
-import { aesGcm } from '../space/web/aes-gcm.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
-import { nobleCurves as curves } from '../sync/locks/noble-curves.ts';
+import { toHex } from '../../base/bytes.ts';
+import { aesGcm } from '../../space/web/aes-gcm.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { nobleCurves as curves } from '../../sync/access/noble-curves.ts';
 import { parseAnswer, type GuestAnswer } from './answer.ts';
 import { decodeFragment, encodeFragment } from './keys.ts';
-import { openAnswer, sealAnswer } from './sealed-answer.ts';
+import { openAnswer, sealAnswer } from './encrypted-answer.ts';
 import { endingOf, openView, sealView, type View } from './view.ts';
 
 const keyOf = (byte: number) => new Uint8Array(32).fill(byte);

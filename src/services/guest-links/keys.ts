@@ -1,7 +1,7 @@
 /** What a guest link holds, and the keys that follow from it. Bytes: docs/protocols/guest-links.md. */
-import { concatBytes, fromBase64Url, toBase64Url, toHex, utf8 } from '../base/bytes.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
-import type { Curves } from '../sync/locks/curves.ts';
+import { concatBytes, fromBase64Url, toBase64Url, toHex, utf8 } from '../../base/bytes.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import type { Curves } from '../../sync/access/curves.ts';
 
 export const formatVersion = 1;
 export const keyBytes = 32;

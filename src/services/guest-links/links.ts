@@ -3,10 +3,10 @@ import { isId, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { Value } from '../../crdt/value.ts';
-import type { Invitation } from '../view.ts';
-import { guestLimits } from '../limits.ts';
+import type { Invitation } from './view.ts';
+import { guestLimits } from './limits.ts';
 import { plainLine } from '../../base/plain-line.ts';
-import type { Gate } from '../../replica/locks/gate.ts';
+import type { Gate } from '../../replica/access/gate.ts';
 
 export const guestLinksMap = 'guestLinks';
 const version = 1;

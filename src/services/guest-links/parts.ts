@@ -1,9 +1,9 @@
 /** Views and answers are lock parts of a mailbox: an owner has one, can always replace it, and nobody can block that. */
-import { toHex } from '../base/bytes.ts';
+import { toHex } from '../../base/bytes.ts';
 import { partIdOf, signedPut, type Part, type Put, type Request } from '../mailbox/messages.ts';
 import type { MailboxFailure, Reply } from '../mailbox/ports.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
-import type { Curves } from '../sync/locks/curves.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import type { Curves } from '../../sync/access/curves.ts';
 
 export type Host = (request: Request) => Promise<Reply>;
 

@@ -2,9 +2,9 @@
  * A guest's replies to a sheet's question (GUEST20). Writers before 1.3 store only the fields of an answer that they
  * know. So the text travels in the keys of `replies`, which they keep, and use only for polls.
  */
-import { fromHex, toHex, utf8 } from '../base/bytes.ts';
-import { plainLine } from '../base/plain-line.ts';
-import { noReply, type SheetReply } from '../base/sheet-reply.ts';
+import { fromHex, toHex, utf8 } from '../../base/bytes.ts';
+import { plainLine } from '../../base/plain-line.ts';
+import { noReply, type SheetReply } from '../../base/sheet-reply.ts';
 import type { GuestAnswer } from './answer.ts';
 import { guestLimits } from './limits.ts';
 

@@ -2,7 +2,7 @@
  * The line of a sheet's requests (GUEST15). A changed answer moves to the end of the inbox, and only members can read it. So
  * each request also leaves a nameless entry in a third mailbox, where it stays in the host's order for all guests to see.
  */
-import { toHex, utf8 } from '../base/bytes.ts';
+import { toHex, utf8 } from '../../base/bytes.ts';
 import { isRequest, requestKeyOf, type GuestRequest } from './answer.ts';
 import { derive, seal, unseal, type LinkKeys, type Tools } from './keys.ts';
 import { fetchParts, HostFailure, idOf, signPut, store, type Host } from './parts.ts';

@@ -6,9 +6,9 @@ import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import type { SheetReply } from '../../base/sheet-reply.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
-import { blankAnswer, nameKeyOf, parseAnswer, type GuestAnswer } from '../answer.ts';
-import { guestLimits } from '../limits.ts';
-import type { SignedAnswer } from '../sealed-answer.ts';
+import { blankAnswer, nameKeyOf, parseAnswer, type GuestAnswer } from './answer.ts';
+import { guestLimits } from './limits.ts';
+import type { SignedAnswer } from './encrypted-answer.ts';
 
 export interface Guest extends GuestAnswer {
   readonly id: DeviceId;

@@ -1,9 +1,9 @@
 /** Everything that a guest link shows (GUEST1), and its sealed form (GUEST3). */
 import { deflateSync, inflateSync } from 'fflate';
-import { concatBytes, utf8 } from '../base/bytes.ts';
-import { mailboxLockBytesMax } from '../base/limits.ts';
+import { concatBytes, utf8 } from '../../base/bytes.ts';
+import { mailboxLockBytesMax } from '../../base/limits.ts';
 import type { Part } from '../mailbox/messages.ts';
-import type { TimeSpan } from '../base/time-span.ts';
+import type { TimeSpan } from '../../base/time-span.ts';
 import type { GuestRequest } from './answer.ts';
 import { derive, formatVersion, seal, signatureBytes, unseal, type LinkKeys, type Tools } from './keys.ts';
 
@@ -145,7 +145,7 @@ export interface View {
   readonly receipts: Readonly<Record<string, Receipt>>;
   /** `marksOf` the inbox, as far as the publisher had read it. */
   readonly read: readonly string[];
-  /** Of the devices that decide a sheet's requests (src/push). */
+  /** Of the devices that decide a sheet's requests (src/services/push). */
   readonly bells?: readonly string[];
 }
 

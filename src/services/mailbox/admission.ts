@@ -1,5 +1,5 @@
 /** What a host does with a request, as a function of a mailbox's list of parts (MAIL2 to MAIL5 in SPEC.md). */
-import { mailboxLockBytesMax, mailboxPageBytesMax, mailboxPartsMax } from '../base/limits.ts';
+import { mailboxLockBytesMax, mailboxPageBytesMax, mailboxPartsMax } from '../../base/limits.ts';
 import type { Fetch, Part, Put, Refusal } from './messages.ts';
 
 /** A file takes a block of the disk, however short it is. */

@@ -1,5 +1,5 @@
 /** The texts with which a device watches a mailbox, on a signaling socket of its own (MAIL25). */
-import { fromBase64Url, toBase64Url } from '../base/bytes.ts';
+import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 
 export interface Announcement {
   /** Of the new part. */

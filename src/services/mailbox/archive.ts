@@ -2,9 +2,9 @@
  * Keeps a long history in a mailbox twice: in packs, which is what guests fetch, and as single batches, for
  * versions without packs and for the inner signatures (MAIL16). Nobody waits for any of this.
  */
-import { concatBytes } from '../base/bytes.ts';
-import type { BatchId } from '../base/ids.ts';
-import { type Batch, decodeBatch, isSigned } from '../sync/batch.ts';
+import { concatBytes } from '../../base/bytes.ts';
+import type { BatchId } from '../../base/ids.ts';
+import { type Batch, decodeBatch, isSigned } from '../../sync/batch.ts';
 import { countIn, runsOf } from './coverage.ts';
 import { type Inventory, claimsOf } from './inventory.ts';
 import type { MailboxKeys } from './keys.ts';

@@ -3,10 +3,10 @@
  * the branches of a forked log share their numbers. So a part is described by runs, each a stretch
  * of one hash chain that is named by its last batch.
  */
-import type { BatchId, ReplicaId } from '../base/ids.ts';
-import type { ReadonlyVectorClock } from '../clocks/vector-clock.ts';
-import type { BatchLog } from '../sync/batch-log.ts';
-import type { Batch } from '../sync/batch.ts';
+import type { BatchId, ReplicaId } from '../../base/ids.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import type { BatchLog } from '../../sync/batch-log.ts';
+import type { Batch } from '../../sync/batch.ts';
 
 /** The batches of one log with `from <= sequence < to` that lead to `last`. */
 export interface Run {

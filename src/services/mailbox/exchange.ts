@@ -7,11 +7,11 @@
  * mailbox holds from the host's latest list and from batches that it has verified itself, or
  * that a writer lists and the log has (inventory.ts).
  */
-import { equalBytes, toHex } from '../base/bytes.ts';
-import type { BatchId } from '../base/ids.ts';
-import { mailboxPartsMax } from '../base/limits.ts';
-import { covers, type ReadonlyVectorClock } from '../clocks/vector-clock.ts';
-import { decodeBatch, isPack, isSigned, signedMessage, type Batch } from '../sync/batch.ts';
+import { equalBytes, toHex } from '../../base/bytes.ts';
+import type { BatchId } from '../../base/ids.ts';
+import { mailboxPartsMax } from '../../base/limits.ts';
+import { covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import { decodeBatch, isPack, isSigned, signedMessage, type Batch } from '../../sync/batch.ts';
 import { Archive } from './archive.ts';
 import { inCausalOrder, runsOf, countIn, joinRuns } from './coverage.ts';
 import { EarlyStart } from './early-start.ts';
@@ -21,7 +21,7 @@ import { type PartKind, type Summary, decodeListing, mayBeListing } from './list
 import { partIdOf, type Part } from './messages.ts';
 import { failureOf, isFull, openPart, putPart, type Content, contentOf, runsOfAll } from './parts.ts';
 import { wait, type Log, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
-import { rangesOf } from '../sync/packs/key.ts';
+import { rangesOf } from '../../sync/packs/key.ts';
 import { Uploader, partBytesTarget } from './uploader.ts';
 import { openLabel } from './label.ts';
 

@@ -2,7 +2,7 @@
  * The mailbox for a space's attached files (MAIL15): one part for each encrypted piece. The host cannot
  * tell which file a part belongs to. The log says that (`src/space/mailbox/mailbox-files.ts`).
  */
-import { utf8 } from '../base/bytes.ts';
+import { utf8 } from '../../base/bytes.ts';
 import { fileMailboxKeysOf, type MailboxKeys } from './keys.ts';
 import { partIdOf, type Part } from './messages.ts';
 import { failureOf, putBytes } from './parts.ts';

@@ -6,14 +6,14 @@
  * Doing it at each opening costs a request and an upload for every lock ever made. So the device notes where it has
  * finished, renews each of those in time, and otherwise checks a sample: a host loses its mailboxes together.
  */
-import { mailboxLockBytesMax } from '../base/limits.ts';
+import { mailboxLockBytesMax } from '../../base/limits.ts';
 import { mailboxKeysOf, type MailboxKeys } from './keys.ts';
 import { failureOf, isFull, openPart, putPart } from './parts.ts';
 import { wait, type Later, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
 import { FileParts } from './file-parts.ts';
 import type { Part } from './messages.ts';
-import type { Clock, Random } from '../base/ports.ts';
-import { toHex, utf8 } from '../base/bytes.ts';
+import type { Clock, Random } from '../../base/ports.ts';
+import { toHex, utf8 } from '../../base/bytes.ts';
 
 export interface EarlierKey {
   readonly storageKey: Uint8Array;

@@ -2,8 +2,8 @@
  * Speaks to one host in the latest version that it has announced. It remembers each mailbox's list, so that a fetch
  * costs what has changed (MAIL24). Callers always get the whole list.
  */
-import { toHex } from '../base/bytes.ts';
-import type { Crypto } from '../base/ports.ts';
+import { toHex } from '../../base/bytes.ts';
+import type { Crypto } from '../../base/ports.ts';
 import { anchorsOf, applyDelta, digestOf } from './list-delta.ts';
 import type { Fetch, Part, Request } from './messages.ts';
 import { wait, type Later, type Reply, type Steps } from './ports.ts';

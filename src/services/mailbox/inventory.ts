@@ -1,7 +1,7 @@
 /** What a device knows about the parts of one mailbox: the host's latest list, and what each part holds. */
-import { fromHex } from '../base/bytes.ts';
-import type { BatchLog } from '../sync/batch-log.ts';
-import type { Batch } from '../sync/batch.ts';
+import { fromHex } from '../../base/bytes.ts';
+import type { BatchLog } from '../../sync/batch-log.ts';
+import type { Batch } from '../../sync/batch.ts';
 import { countIn, Coverage, isLogged, type Run, type LinkedRun } from './coverage.ts';
 import { mayBeListing, type Listing, type PartKind, type Summary } from './listing.ts';
 import type { Part } from './messages.ts';

@@ -2,8 +2,8 @@
  * A mailbox's keys, which derive from the space's current storage key, and the voucher that tells
  * members which device an upload key belongs to.
  */
-import { concatBytes, fromHex, toHex, utf8, equalBytes } from '../base/bytes.ts';
-import type { Crypto } from '../base/ports.ts';
+import { concatBytes, fromHex, toHex, utf8, equalBytes } from '../../base/bytes.ts';
+import type { Crypto } from '../../base/ports.ts';
 
 export interface MailboxKeys {
   /** Sent with every request. It allows fetching and adding, and opens nothing. */

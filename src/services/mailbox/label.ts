@@ -2,9 +2,9 @@
  * A label says what a new part holds, so that members who got those batches over a link need not fetch it (MAIL26).
  * It is a listing of that one part, signed by the device and sealed. The host passes it on, and does not store it.
  */
-import { concatBytes, fromHex, utf8 } from '../base/bytes.ts';
-import { isWeakKey } from '../base/weak-keys.ts';
-import { signatureBytes } from '../sync/batch.ts';
+import { concatBytes, fromHex, utf8 } from '../../base/bytes.ts';
+import { isWeakKey } from '../../base/weak-keys.ts';
+import { signatureBytes } from '../../sync/batch.ts';
 import type { MailboxKeys } from './keys.ts';
 import { decodeListing, encodeListing, type Summary } from './listing.ts';
 import { labelBytesMax } from './messages.ts';

@@ -6,8 +6,8 @@
  * `have` lines do, and gets all parts of each owner who has added one since. A digest of the whole list shows whether
  * anything else has happened, such as a lost part.
  */
-import { toHex, utf8 } from '../base/bytes.ts';
-import type { Crypto } from '../base/ports.ts';
+import { toHex, utf8 } from '../../base/bytes.ts';
+import type { Crypto } from '../../base/ports.ts';
 import { digestBytes, type Part } from './messages.ts';
 
 export function digestOf(crypto: Pick<Crypto, 'sha256'>, parts: readonly Part[]): string {

@@ -3,9 +3,9 @@
  * The host's list has only ids, owners and sizes, so a listing is padded to a size that marks it. Earlier versions
  * find no batch in it. Bytes: docs/protocols/mailbox.md.
  */
-import { type Decoded, type Reader, Writer, decode, readSome } from '../base/codec.ts';
-import { type BatchId, type ReplicaId, batchIdBytes, idBytes } from '../base/ids.ts';
-import { counterMax, mailboxPartBytesMax } from '../base/limits.ts';
+import { type Decoded, type Reader, Writer, decode, readSome } from '../../base/codec.ts';
+import { type BatchId, type ReplicaId, batchIdBytes, idBytes } from '../../base/ids.ts';
+import { counterMax, mailboxPartBytesMax } from '../../base/limits.ts';
 import type { Run } from './coverage.ts';
 import type { Part } from './messages.ts';
 

@@ -2,16 +2,16 @@
  * What a device asks of a mailbox, and what the host answers. Each is the body of one HTTP POST, so
  * the token never appears in an access log. Bytes: docs/protocols/mailbox.md.
  */
-import { assertNever } from '../base/assert.ts';
-import { toHex } from '../base/bytes.ts';
-import { decode, Writer, type Decoded, type Reader } from '../base/codec.ts';
+import { assertNever } from '../../base/assert.ts';
+import { toHex } from '../../base/bytes.ts';
+import { decode, Writer, type Decoded, type Reader } from '../../base/codec.ts';
 import {
   mailboxLockBytesMax,
   mailboxPageBytesMax,
   mailboxPartBytesMax,
   mailboxPartsMax,
-} from '../base/limits.ts';
-import type { Crypto } from '../base/ports.ts';
+} from '../../base/limits.ts';
+import type { Crypto } from '../../base/ports.ts';
 
 /** The latest that this code speaks. A message has version 1 unless it needs more. */
 export const protocolVersion = 2;

@@ -1,13 +1,13 @@
 /** Makes, uploads and opens single parts. A part is a voucher (keys.ts) and then a sealed backup. */
-import { concatBytes, toHex } from '../base/bytes.ts';
-import { isWeakKey } from '../base/weak-keys.ts';
-import type { ReadonlyVectorClock } from '../clocks/vector-clock.ts';
-import type { Batch } from '../sync/batch.ts';
+import { concatBytes, toHex } from '../../base/bytes.ts';
+import { isWeakKey } from '../../base/weak-keys.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import type { Batch } from '../../sync/batch.ts';
 import { runsOf, type LinkedRun, type Run, joinRuns } from './coverage.ts';
 import { maskDeviceKey, vouchedMessage, voucherBytes, type MailboxKeys } from './keys.ts';
 import { partIdOf, signedPut, type Part, type Put } from './messages.ts';
 import { wait, type MailboxFailure, type MailboxPorts, type Reply, type Steps } from './ports.ts';
-import type { Item } from '../sync/packs/items.ts';
+import type { Item } from '../../sync/packs/items.ts';
 import { sealLabel } from './label.ts';
 import type { Summary } from './listing.ts';
 

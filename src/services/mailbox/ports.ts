@@ -3,16 +3,16 @@
  * yield whatever a port returns. A tab awaits that value; the simulator's ports answer at once, and
  * it may abandon a generator at any yield, which is a crash.
  */
-import type { BatchId, ReplicaId, SpaceId } from '../base/ids.ts';
-import type { Crypto } from '../base/ports.ts';
-import type { ReadonlyVectorClock } from '../clocks/vector-clock.ts';
-import type { Backup } from '../sync/backup.ts';
-import type { BatchLog } from '../sync/batch-log.ts';
-import type { Numbered } from '../sync/branches.ts';
-import type { Deliveries } from '../sync/delivery-order.ts';
+import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
+import type { Crypto } from '../../base/ports.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import type { Backup } from '../../sync/backup.ts';
+import type { BatchLog } from '../../sync/batch-log.ts';
+import type { Numbered } from '../../sync/branches.ts';
+import type { Deliveries } from '../../sync/delivery-order.ts';
 import type { Answer, Refusal, Request } from './messages.ts';
-import type { Batch } from '../sync/batch.ts';
-import type { Item, TakenPack } from '../sync/packs/items.ts';
+import type { Batch } from '../../sync/batch.ts';
+import type { Item, TakenPack } from '../../sync/packs/items.ts';
 
 export type Later<T> = T | PromiseLike<T>;
 export type Steps<T> = Generator<unknown, T, unknown>;

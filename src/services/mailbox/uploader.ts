@@ -1,7 +1,7 @@
 /** Puts batches of the log into parts, and notes those in the inventory. */
-import { packBatchesMax } from '../base/limits.ts';
-import { type Batch, isPack, isSigned } from '../sync/batch.ts';
-import type { Item } from '../sync/packs/items.ts';
+import { packBatchesMax } from '../../base/limits.ts';
+import { type Batch, isPack, isSigned } from '../../sync/batch.ts';
+import type { Item } from '../../sync/packs/items.ts';
 import type { Inventory } from './inventory.ts';
 import type { MailboxKeys } from './keys.ts';
 import { type PartKind, listingSizeUnit } from './listing.ts';

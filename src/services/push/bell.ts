@@ -2,7 +2,7 @@
  * A bell is a fixed notification that its recipient prepares, and that others can have the server send
  * (docs/protocols/push.md). It is encrypted twice: the text to the recipient's browser, and all of it to the server.
  */
-import { fromBase64Url, toBase64Url } from '../base/bytes.ts';
+import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import { decrypt, encrypt, type Recipient } from './encryption.ts';
 
 const version = 1;

@@ -1,5 +1,5 @@
 /** A page's two requests to `/ring`. `server`: any address beside it, such as that of the signaling socket. */
-import { backoffMs } from '../base/backoff.ts';
+import { backoffMs } from '../../base/backoff.ts';
 
 /** As for the mailbox: nothing is gained by giving up sooner. */
 const answerWithinMs = 60_000;

@@ -1,5 +1,5 @@
 /** Message encryption for Web Push (RFC 8291), as one `aes128gcm` record (RFC 8188), on WebCrypto. */
-import { concatBytes, utf8 } from '../base/bytes.ts';
+import { concatBytes, utf8 } from '../../base/bytes.ts';
 
 export const keyAlgorithm = { name: 'ECDH', namedCurve: 'P-256' } as const;
 

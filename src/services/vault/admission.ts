@@ -1,6 +1,6 @@
 /** Which requests a vault carries out (VAULT3 to VAULT5 in SPEC.md). */
-import { assertNever } from '../base/assert.ts';
-import { vaultFilesMax } from '../base/limits.ts';
+import { assertNever } from '../../base/assert.ts';
+import { vaultFilesMax } from '../../base/limits.ts';
 import type { Listing, Refusal, Request, VaultFile } from './messages.ts';
 import { bytesIn } from './plan.ts';
 

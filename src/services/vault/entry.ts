@@ -3,12 +3,12 @@
  * SPEC.md). Every writer can write there, so the device that set the vault up signs the value.
  * Otherwise a member could name himself as the vault, and be given its next key after his removal.
  */
-import { concatBytes, fromHex, toHex, utf8 } from '../base/bytes.ts';
-import { decode, Writer, type Decoded, type Reader } from '../base/codec.ts';
-import { idBytes, type ReplicaId, type SpaceId } from '../base/ids.ts';
-import { vaultFormerKeysMax } from '../base/limits.ts';
-import type { Crypto } from '../base/ports.ts';
-import { isWeakKey } from '../base/weak-keys.ts';
+import { concatBytes, fromHex, toHex, utf8 } from '../../base/bytes.ts';
+import { decode, Writer, type Decoded, type Reader } from '../../base/codec.ts';
+import { idBytes, type ReplicaId, type SpaceId } from '../../base/ids.ts';
+import { vaultFormerKeysMax } from '../../base/limits.ts';
+import type { Crypto } from '../../base/ports.ts';
+import { isWeakKey } from '../../base/weak-keys.ts';
 import { keyBytes, type KeepLink } from './link.ts';
 
 const version = 1;

@@ -2,11 +2,11 @@
  * The keep link, and the room in which a vault meets devices. The vault key is drawn at random:
  * nothing of a space is derived from it, or it from a space. Bytes: docs/protocols/vault.md.
  */
-import { concatBytes, fromBase64Url, toBase64Url, toHex, utf8 } from '../base/bytes.ts';
-import { idBytes, replicaIdOf, type ReplicaId, type SpaceId } from '../base/ids.ts';
-import type { Crypto } from '../base/ports.ts';
-import { linkKinds } from '../base/space-keys.ts';
-import { isWeakKey } from '../base/weak-keys.ts';
+import { concatBytes, fromBase64Url, toBase64Url, toHex, utf8 } from '../../base/bytes.ts';
+import { idBytes, replicaIdOf, type ReplicaId, type SpaceId } from '../../base/ids.ts';
+import type { Crypto } from '../../base/ports.ts';
+import { linkKinds } from '../../base/space-keys.ts';
+import { isWeakKey } from '../../base/weak-keys.ts';
 
 export const keyBytes = 32;
 const linkVersion = 2;

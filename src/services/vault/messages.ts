@@ -2,9 +2,9 @@
  * What a device asks of a vault, and what the vault answers: one answer for each request, and one
  * request at a time. Bytes: docs/protocols/vault.md.
  */
-import { assertNever } from '../base/assert.ts';
-import { decode, Writer, type Decoded, type Reader } from '../base/codec.ts';
-import { vaultFileBytesMax, vaultFilesMax, vaultPieceBytesMax } from '../base/limits.ts';
+import { assertNever } from '../../base/assert.ts';
+import { decode, Writer, type Decoded, type Reader } from '../../base/codec.ts';
+import { vaultFileBytesMax, vaultFilesMax, vaultPieceBytesMax } from '../../base/limits.ts';
 import { keyBytes } from './link.ts';
 
 const version = 1;

@@ -6,7 +6,7 @@
  * it is in doubt, would let a device that was restored from last month replace a good copy by a
  * poor one. So a device first fetches what it cannot vouch for.
  */
-import { covers, mergeInto, type ReadonlyVectorClock } from '../clocks/vector-clock.ts';
+import { covers, mergeInto, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { ListedFile, Listing, VaultFile } from './messages.ts';
 
 /** The least time between two files that nobody has asked for. */

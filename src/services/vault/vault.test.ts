@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { concatBytes, fromHex, toHex } from '../base/bytes.ts';
-import type { ReplicaId, SpaceId } from '../base/ids.ts';
-import { vaultFileBytesMax, vaultFilesMax, vaultFormerKeysMax } from '../base/limits.ts';
-import { decodeLinkFragment, encodeLinkFragment, spaceKeysOf } from '../base/space-keys.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { concatBytes, fromHex, toHex } from '../../base/bytes.ts';
+import type { ReplicaId, SpaceId } from '../../base/ids.ts';
+import { vaultFileBytesMax, vaultFilesMax, vaultFormerKeysMax } from '../../base/limits.ts';
+import { decodeLinkFragment, encodeLinkFragment, spaceKeysOf } from '../../base/space-keys.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { refusalOf } from './admission.ts';
 import { decodeEntry, encodeEntry, rekeyed, signedPartOf, type Entry } from './entry.ts';
 import { decodeKeepFragment, encodeKeepFragment, roomKeysOf } from './link.ts';

@@ -1,13 +1,13 @@
 /** A tab's group and booking services, on one sheet of slots. */
 import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
-import { addBookable, addWish, readBookables, readWishes } from '../../bookings/booking-sheet.ts';
-import { conflictsIn } from '../../bookings/conflicts.ts';
-import type { GroupClient } from '../../replica/group/client.ts';
+import { addBookable, addWish, readBookables, readWishes } from '../../services/bookings/booking-sheet.ts';
+import { conflictsIn } from '../../services/bookings/conflicts.ts';
+import type { GroupClient } from '../../replica/raft-group/client.ts';
 import type { ValuesSession } from '../../space/documents.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { BookingService } from '../../space/services/bookings.ts';
-import { GroupService } from '../../space/services/group.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { GroupService } from '../../space/services/raft-group.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 
 const sheetId = 'b'.repeat(32) as DocumentId;

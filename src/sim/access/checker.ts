@@ -1,5 +1,5 @@
 /**
- * The rules of src/sync/locks/SPEC.md that hold at every moment, judged by `history.ts`. Those that
+ * The rules of src/sync/access/SPEC.md that hold at every moment, judged by `history.ts`. Those that
  * hold in the end are in `play.ts`.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
@@ -8,14 +8,14 @@ import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { TraceEvent } from '../../base/trace.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { isCheckpoint } from '../../replica/history/checkpoint.ts';
-import { deviceOf } from '../../space/locks/lock-state.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { deviceOf } from '../../space/access/access-state.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { StoreTransaction } from '../../storage/store.ts';
 import { decodeBatch } from '../../sync/batch.ts';
-import type { Access } from '../../sync/locks/access.ts';
-import { bytesIn } from '../../sync/locks/keyring.ts';
-import type { Lock, LockRecord } from '../../sync/locks/records.ts';
-import { rootIn } from '../../sync/locks/lock-keys.ts';
+import type { Access } from '../../sync/access/access.ts';
+import { bytesIn } from '../../sync/access/keyring.ts';
+import type { Lock, LockRecord } from '../../sync/access/records.ts';
+import { rootIn } from '../../sync/access/key-rotation.ts';
 import { must, type Ending, type SyncChecker } from '../checker.ts';
 import { Causality, nameOf } from '../sync/checkers/causality.ts';
 import { Convergence } from '../sync/checkers/convergence.ts';
@@ -27,7 +27,7 @@ import type { Log } from '../sync/ledger.ts';
 import { codeOf } from '../sync/peek.ts';
 import type { Written } from './history.ts';
 import { marksPage, type TabView } from './tab-view.ts';
-import type { LocksNode, LocksWorld } from './locks-world.ts';
+import type { LocksNode, LocksWorld } from './access-world.ts';
 
 export const rules = {
   same: '[LOCK1] those who stay have the same',

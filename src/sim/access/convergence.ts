@@ -3,7 +3,7 @@ import { equalBytes, toHex } from '../../base/bytes.ts';
 import { covers } from '../../clocks/vector-clock.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nameOf } from '../sync/checkers/causality.ts';
-import type { LocksNode, LocksWorld } from './locks-world.ts';
+import type { LocksNode, LocksWorld } from './access-world.ts';
 
 /** A replica that must reopen for its fork has done so by then. */
 const reopenedWithinMs = 5000;

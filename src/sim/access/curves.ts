@@ -4,7 +4,7 @@
  */
 import { toHex } from '../../base/bytes.ts';
 import type { Crypto } from '../../base/ports.ts';
-import type { Curves } from '../../sync/locks/curves.ts';
+import type { Curves } from '../../sync/access/curves.ts';
 import { sealingKeyOf } from '../node.ts';
 import { isSignedBy, signatureOf } from '../signer.ts';
 

@@ -2,21 +2,21 @@
 import { assertNever } from '../../base/assert.ts';
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
 import { encodeLinkFragment } from '../../base/space-keys.ts';
-import { feedBatches } from '../../space/backup/take-backup.ts';
-import { deviceOf } from '../../space/locks/lock-state.ts';
+import { feedBatches } from '../../space/backup/ingest-backup.ts';
+import { deviceOf } from '../../space/access/access-state.ts';
 import { openPack } from '../../storage/pack-records.ts';
 import { readBatchKey } from '../../storage/records.ts';
 import type { BatchKey } from '../../storage/store.ts';
 import { isPack } from '../../sync/batch.ts';
-import { bytesIn } from '../../sync/locks/keyring.ts';
-import { encodeNote } from '../../sync/locks/notes.ts';
-import { encodeRecord } from '../../sync/locks/records.ts';
+import { bytesIn } from '../../sync/access/keyring.ts';
+import { encodeNote } from '../../sync/access/notes.ts';
+import { encodeRecord } from '../../sync/access/records.ts';
 import { encodeSyncMessage } from '../../sync/messages.ts';
 import { nodesOf, setOnline } from '../sync/common-faults.ts';
 import { batchesInPacks } from '../year/unpack.ts';
 import type { LocksDevice } from './device.ts';
 import { forgeriesOf } from './forgeries.ts';
-import type { LocksWorld } from './locks-world.ts';
+import type { LocksWorld } from './access-world.ts';
 import { ana, bo, type Deed } from './plan.ts';
 import type { TabView } from './tab-view.ts';
 

@@ -1,6 +1,6 @@
 /** A virtual device with its part in the story, and a clock of its own. */
 import { deviceIdOf, type BatchId, type DeviceId } from '../../base/ids.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { DeviceClock } from '../device-clock.ts';
 import type { Machine } from '../node.ts';
 import { VirtualDevice } from '../year/device.ts';

@@ -3,7 +3,7 @@ import type { SeededRandom } from '../../base/random.ts';
 import { down, inflictCommon, nodesOf, revive, scheduleFaults, type Undo } from '../sync/common-faults.ts';
 import type { Harm } from '../sync/plan.ts';
 import type { VirtualDisk } from '../year/disk.ts';
-import type { LocksWorld } from './locks-world.ts';
+import type { LocksWorld } from './access-world.ts';
 
 export class Faults {
   readonly #world: LocksWorld;

@@ -1,16 +1,16 @@
 /** What a removed device, or a reader with a changed client, tries. None of it may count. */
 import type { BatchId } from '../../base/ids.ts';
-import { Gate, type Arrival } from '../../replica/locks/gate.ts';
-import { writersIn } from '../../replica/locks/new-lock.ts';
+import { Gate, type Arrival } from '../../replica/access/gate.ts';
+import { writersIn } from '../../replica/access/new-access-list.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { idsOf, inForce } from '../../sync/locks/access.ts';
-import { linkKeyOf, lockChanceBytes, makeEntry, makeLock } from '../../sync/locks/lock-keys.ts';
-import { readRecord, type LockRecord, type RecordFields } from '../../sync/locks/records.ts';
-import type { gateOf } from '../../space/locks/opening.ts';
-import { SpaceLocks } from '../../space/locks/space-locks.ts';
+import { idsOf, inForce } from '../../sync/access/access.ts';
+import { linkKeyOf, lockChanceBytes, makeEntry, makeLock } from '../../sync/access/key-rotation.ts';
+import { readRecord, type LockRecord, type RecordFields } from '../../sync/access/records.ts';
+import type { gateOf } from '../../space/access/opening.ts';
+import { SpaceLocks } from '../../space/access/space-access.ts';
 import { ciphers } from '../year/device.ts';
 import type { TabView } from './tab-view.ts';
-import type { LocksWorld } from './locks-world.ts';
+import type { LocksWorld } from './access-world.ts';
 
 /** It keeps its links after it has heard of its removal. */
 export class ChangedLocks extends SpaceLocks {

@@ -6,7 +6,7 @@
 import { fromHex } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { entryMessage, readRecord, type Lock, type LockRecord } from '../../sync/locks/records.ts';
+import { entryMessage, readRecord, type Lock, type LockRecord } from '../../sync/access/records.ts';
 import { isSignedBy } from '../signer.ts';
 
 export interface Written {

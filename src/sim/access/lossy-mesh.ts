@@ -7,7 +7,7 @@ import type { Lane, LinkId, SendResult, TransportEvent } from '../../net/transpo
 import type { Room } from '../../space/runtime/platform.ts';
 import type { RoomMesh } from '../../space/runtime/renewable-mesh.ts';
 import { Session } from '../network.ts';
-import type { LocksWorld } from './locks-world.ts';
+import type { LocksWorld } from './access-world.ts';
 import type { Seat } from './signaling.ts';
 import type { TabView } from './tab-view.ts';
 

@@ -11,9 +11,9 @@ import { must, type Outcome } from '../checker.ts';
 import { nameOf } from '../sync/checkers/causality.ts';
 import { Disk } from '../disk.ts';
 import { violationIn } from '../year/violation.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { convergeWithinMs } from '../sync/play.ts';
-import { idsOf, isListed } from '../../sync/locks/access.ts';
+import { idsOf, isListed } from '../../sync/access/access.ts';
 import { rules } from './checker.ts';
 import { Deeds } from './deeds.ts';
 import { describe, hasConverged, takeTurns } from './convergence.ts';
@@ -22,7 +22,7 @@ import { Faults } from './faults.ts';
 import { ana, type LocksPlan } from './plan.ts';
 import type { Situations } from './situations.ts';
 import { marksPage, type TabView } from './tab-view.ts';
-import { LocksWorld, type LocksNode } from './locks-world.ts';
+import { LocksWorld, type LocksNode } from './access-world.ts';
 
 const lookEveryMs = 500;
 /** Until then the founder's device may still go by the first lock that loses. */

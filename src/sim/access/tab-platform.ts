@@ -2,10 +2,10 @@
 import { toHex } from '../../base/bytes.ts';
 import { isReplaced, type Keyring } from '../../base/keyring.ts';
 import { PeerNetwork } from '../../replica/peers/peer-network.ts';
-import type { EnterOldRoom } from '../../space/locks/old-rooms.ts';
+import type { EnterOldRoom } from '../../space/access/old-rooms.ts';
 import type { Disk, OpenedPlatform, System } from '../../space/runtime/platform.ts';
 import { changedGateOf, ChangedLocks } from './forgeries.ts';
-import type { LocksWorld } from './locks-world.ts';
+import type { LocksWorld } from './access-world.ts';
 import { LossyMesh } from './lossy-mesh.ts';
 import type { TabProcess } from './tab-process.ts';
 import type { TabView } from './tab-view.ts';

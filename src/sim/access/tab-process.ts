@@ -8,7 +8,7 @@ import { must, type Ending } from '../checker.ts';
 import { Mirror } from '../sync/mirror.ts';
 import { lineOf } from '../sync/replica-process.ts';
 import type { Booker } from './booker.ts';
-import type { LocksNode, LocksWorld } from './locks-world.ts';
+import type { LocksNode, LocksWorld } from './access-world.ts';
 import { openTabPlatform } from './tab-platform.ts';
 import { TabView } from './tab-view.ts';
 

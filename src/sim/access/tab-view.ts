@@ -5,11 +5,11 @@ import { isReplaced } from '../../base/keyring.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import type { LockChain } from '../../sync/locks/access.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import type { LockChain } from '../../sync/access/access.ts';
 import type { Session } from '../network.ts';
 import type { CheckedReplica } from '../sync/checkers/checked.ts';
-import type { LocksNode, LocksWorld } from './locks-world.ts';
+import type { LocksNode, LocksWorld } from './access-world.ts';
 
 /** A page beside the typists', where each word is written once and none is deleted. */
 export const marksPage = 'e'.repeat(32) as DocumentId;

@@ -12,7 +12,7 @@ import { HeldLease } from '../../consensus/machine/held-lease.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
 import { Watch } from '../../consensus/machine/watch.ts';
 import { must } from '../checker.ts';
-import type { CasInput } from '../../consistency/linearizability/models/compare-and-set.ts';
+import type { CasInput } from '../../toolkit/consistency/linearizability/models/compare-and-set.ts';
 import { told } from './oracle.ts';
 import type { KeptWish, Operations } from './operations.ts';
 

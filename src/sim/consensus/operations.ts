@@ -5,13 +5,13 @@
 import { FencedResource, type HeldLease } from '../../consensus/machine/held-lease.ts';
 import type { WishState } from '../../consensus/machine/commands.ts';
 import { must } from '../checker.ts';
-import { check } from '../../consistency/linearizability/check.ts';
+import { check } from '../../toolkit/consistency/linearizability/check.ts';
 import {
   casModel,
   type CasInput,
   type CasOutput,
-} from '../../consistency/linearizability/models/compare-and-set.ts';
-import { HistoryRecorder } from '../../consistency/linearizability/recorder.ts';
+} from '../../toolkit/consistency/linearizability/models/compare-and-set.ts';
+import { HistoryRecorder } from '../../toolkit/consistency/linearizability/recorder.ts';
 import type { Oracle } from './oracle.ts';
 
 /** A wish as it is kept in its author's document: it outlives every tab. */

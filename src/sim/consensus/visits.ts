@@ -7,7 +7,7 @@
 import { SeededRandom } from '../../base/random.ts';
 import { emptyConfiguration, membersOf } from '../../consensus/raft/configuration.ts';
 import { attendanceStepMinutes, attendedOnceMore, noAttendance } from '../../consensus/voters/attendance.ts';
-import { groupTuningDefault } from '../../replica/group/config.ts';
+import { groupTuningDefault } from '../../replica/raft-group/config.ts';
 import { must } from '../checker.ts';
 import { calmPlan, minuteMs, playCalm, type CalmPlay } from './calm.ts';
 import { Governor } from './governor.ts';

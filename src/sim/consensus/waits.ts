@@ -18,9 +18,9 @@ import {
 import type { MemberId } from '../../consensus/member.ts';
 import { attendanceStepMinutes, attendedOnceMore, noAttendance } from '../../consensus/voters/attendance.ts';
 import { VoterPolicy, type Candidate, type SoleVoter } from '../../consensus/voters/policy.ts';
-import { groupTuningDefault } from '../../replica/group/config.ts';
+import { groupTuningDefault } from '../../replica/raft-group/config.ts';
 import { must } from '../checker.ts';
-import { EventHeap } from '../event-heap.ts';
+import { EventHeap } from '../../base/event-heap.ts';
 import { visitsOf, wakingMs, type Habit, type Visit } from './habits.ts';
 
 const minuteMs = 60_000;

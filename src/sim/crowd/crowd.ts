@@ -19,7 +19,7 @@ import type { MembershipEffect, MembershipInput } from '../../membership/effects
 import { Membership } from '../../membership/membership.ts';
 import { recordRumour } from '../../membership/messages.ts';
 import { encodeFrames, singlePayloadBytesMax } from '../../net/frames.ts';
-import { EventHeap } from '../event-heap.ts';
+import { EventHeap } from '../../base/event-heap.ts';
 import { isSignedBy, signatureOf } from '../signer.ts';
 import { sharedRecords } from './shared-records.ts';
 

@@ -1,6 +1,6 @@
 /** Plays crowds until one breaks: what planted bugs are looked for with. */
 import { AssertionError } from '../../base/assert.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { sharedHashing } from '../shared-hashing.ts';
 import { CrowdViolation } from './ledger.ts';
 import { playCrowd } from './play.ts';

@@ -3,7 +3,7 @@
  * ledger.ts.
  */
 import { expect, test } from 'vitest';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { sharedHashing } from '../shared-hashing.ts';
 import { hunt } from './hunt.testing.ts';
 import { playCrowd } from './play.ts';

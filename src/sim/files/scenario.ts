@@ -4,9 +4,9 @@
  */
 import { equalBytes } from '../../base/bytes.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { Layout } from '../../blobs/layout.ts';
-import { decodeFileMessage } from '../../blobs/messages.ts';
-import { copiesWanted, dayMs } from '../../blobs/policy.ts';
+import { Layout } from '../../services/files/layout.ts';
+import { decodeFileMessage } from '../../services/files/messages.ts';
+import { copiesWanted, dayMs } from '../../services/files/policy.ts';
 import type { FileId } from '../../storage/file-store.ts';
 import { isWhole } from '../../storage/whole-copy.ts';
 import { must, type Outcome } from '../checker.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { DeviceId } from '../../base/ids.ts';
-import { Layout, standardLayout } from '../../blobs/layout.ts';
-import { ranked } from '../../blobs/placement.ts';
-import { dayMs, defaultPolicy } from '../../blobs/policy.ts';
-import type { ReleaseOutcome } from '../../blobs/releases.ts';
+import { Layout, standardLayout } from '../../services/files/layout.ts';
+import { ranked } from '../../services/files/placement.ts';
+import { dayMs, defaultPolicy } from '../../services/files/policy.ts';
+import type { ReleaseOutcome } from '../../services/files/releases.ts';
 import { calmPlan } from '../generic/plan.ts';
 import { FileWorld, type FileDevice, type FileSetup, type FileWatcher } from './world.ts';
 

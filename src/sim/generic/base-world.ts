@@ -3,7 +3,7 @@
  * on this, and `GroupWorld` the consensus drivers, whose members can move between devices.
  */
 import { SeededRandom } from '../../base/random.ts';
-import { EventHeap } from '../event-heap.ts';
+import { EventHeap } from '../../base/event-heap.ts';
 import { TraceHash } from '../trace-hash.ts';
 import type { BaseDevice } from './device.ts';
 import type { Plan } from './plan.ts';

@@ -1,8 +1,8 @@
 /** What members have really written, stored and uploaded, and the invariants that follow from it. */
 import { equalBytes } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
-import { mailboxKeysOf, voucherBytes } from '../../mailbox/keys.ts';
-import { partIdOf, type Put } from '../../mailbox/messages.ts';
+import { mailboxKeysOf, voucherBytes } from '../../services/mailbox/keys.ts';
+import { partIdOf, type Put } from '../../services/mailbox/messages.ts';
 import type { StoreTransaction } from '../../storage/store.ts';
 import { decodeBackup } from '../../sync/backup.ts';
 import {
@@ -13,8 +13,8 @@ import {
   signedMessage,
   type Batch,
 } from '../../sync/batch.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { namedBy } from '../../sync/locks/aside.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { namedBy } from '../../sync/access/aside.ts';
 import { decodePack } from '../../sync/packs/pack.ts';
 import { must } from '../checker.ts';
 import { isSignedBy } from '../signer.ts';

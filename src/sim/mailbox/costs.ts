@@ -1,6 +1,6 @@
 /** What a mailbox costs, on production runtimes and the production host in virtual time. For tests and `bench -- mailbox`. */
 import { assert } from '../../base/assert.ts';
-import { encodeAnswer, encodeRequest } from '../../mailbox/messages.ts';
+import { encodeAnswer, encodeRequest } from '../../services/mailbox/messages.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
 import { VirtualDevice } from '../year/device.ts';
 import { VirtualWorld } from '../year/world.ts';

@@ -1,17 +1,17 @@
 /** Somebody who has the link and has seen every batch, but no member's keys: a reader with a changed client. */
 import { toHex, utf8 } from '../../base/bytes.ts';
-import { runsOf } from '../../mailbox/coverage.ts';
-import { mailboxKeysOf } from '../../mailbox/keys.ts';
-import { putPart } from '../../mailbox/parts.ts';
-import type { MailboxPorts } from '../../mailbox/ports.ts';
+import { runsOf } from '../../services/mailbox/coverage.ts';
+import { mailboxKeysOf } from '../../services/mailbox/keys.ts';
+import { putPart } from '../../services/mailbox/parts.ts';
+import type { MailboxPorts } from '../../services/mailbox/ports.ts';
 import { portsOf, run } from '../../space/mailbox/ports.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { encodeUnsigned, signatureBytes, withSignature, type Batch } from '../../sync/batch.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { encodePack } from '../../sync/packs/pack.ts';
 import { must } from '../checker.ts';
 import { isSignedBy, signatureOf } from '../signer.ts';
-import { sealing } from '../year/sealing.ts';
+import { sealing } from '../year/encryption.ts';
 import type { VirtualWorld } from '../year/world.ts';
 import type { HostFaults } from './host.ts';
 

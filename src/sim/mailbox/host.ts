@@ -1,9 +1,15 @@
 /** Makes the virtual host, which runs the server's code, misbehave until it is told to stop. */
 import type { SeededRandom } from '../../base/random.ts';
-import { decodeAnswer, encodeAnswer, partIdOf, type Answer, type Request } from '../../mailbox/messages.ts';
-import { mailboxNameOf } from '../../mailbox/keys.ts';
-import type { Reply } from '../../mailbox/ports.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import {
+  decodeAnswer,
+  encodeAnswer,
+  partIdOf,
+  type Answer,
+  type Request,
+} from '../../services/mailbox/messages.ts';
+import { mailboxNameOf } from '../../services/mailbox/keys.ts';
+import type { Reply } from '../../services/mailbox/ports.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { chance, oneOf } from '../sync/draw.ts';
 import type { Parts, VirtualHost } from '../year/host.ts';
 

@@ -1,8 +1,8 @@
 /** What the screens promise about a long history, whatever has happened to disks and links. */
 import { copyLog } from '../../space/backup/copy-log.ts';
-import { feedBatches } from '../../space/backup/take-backup.ts';
+import { feedBatches } from '../../space/backup/ingest-backup.ts';
 import { decodeBatch, isPack } from '../../sync/batch.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { must } from '../checker.ts';
 import { VirtualDevice } from '../year/device.ts';
 import { itemsInMailboxes } from '../year/erasures.ts';

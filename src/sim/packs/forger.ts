@@ -4,7 +4,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import { signaturesMessage } from '../../replica/history/history.ts';
 import type { System } from '../../space/runtime/platform.ts';
 import { encodeUnsigned, signatureBytes, withSignature, type Batch } from '../../sync/batch.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { encodePack } from '../../sync/packs/pack.ts';
 import { countersOf } from '../../sync/spot.ts';
 import { pick } from '../year/steps.ts';

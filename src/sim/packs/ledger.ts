@@ -5,7 +5,7 @@ import { signatureAt } from '../../space/history/stored-log.ts';
 import type { StoreTransaction } from '../../storage/store.ts';
 import { decodeBatch, isPack, signatureBytes, type Batch } from '../../sync/batch.ts';
 import { unbundled } from '../../sync/bundle.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { decodeSyncMessage } from '../../sync/messages.ts';
 import { signaturesKeyOf } from '../../sync/packs/key.ts';
 import { must, violationOf, type Violation } from '../checker.ts';

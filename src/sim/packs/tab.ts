@@ -4,7 +4,7 @@ import { documentEngine } from '../../replica/documents/document-engine.ts';
 import type { TextSession } from '../../space/documents.ts';
 import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { LinkId } from '../../net/transport.ts';
 import type { VirtualDevice } from '../year/device.ts';
 

@@ -6,8 +6,11 @@ import type { Registers } from '../../consensus/caspaxos/registers.ts';
 import type { MemoryRegisters } from '../../consensus/caspaxos/storage.ts';
 import type { Device } from '../generic/device.ts';
 import type { World } from '../generic/world.ts';
-import type { CasInput, CasOutput } from '../../consistency/linearizability/models/compare-and-set.ts';
-import { HistoryRecorder } from '../../consistency/linearizability/recorder.ts';
+import type {
+  CasInput,
+  CasOutput,
+} from '../../toolkit/consistency/linearizability/models/compare-and-set.ts';
+import { HistoryRecorder } from '../../toolkit/consistency/linearizability/recorder.ts';
 
 export type RegisterWorld = World<Registers, MemoryRegisters>;
 export type RegisterDevice = Device<Registers, MemoryRegisters>;

@@ -1,12 +1,12 @@
 /** The invariant that a history of reads, writes and compare-and-sets is linearizable. */
 import { must } from '../checker.ts';
-import { check } from '../../consistency/linearizability/check.ts';
+import { check } from '../../toolkit/consistency/linearizability/check.ts';
 import {
   casModel,
   type CasInput,
   type CasOutput,
-} from '../../consistency/linearizability/models/compare-and-set.ts';
-import type { History } from '../../consistency/linearizability/operation.ts';
+} from '../../toolkit/consistency/linearizability/models/compare-and-set.ts';
+import type { History } from '../../toolkit/consistency/linearizability/operation.ts';
 
 const budget = 1 << 20;
 

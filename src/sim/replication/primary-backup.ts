@@ -3,15 +3,18 @@
  * write and delete a few hot keys, and write other keys once, so that a lost write stays visible.
  */
 import type { SeededRandom } from '../../base/random.ts';
-import type { ReplicaRequest } from '../../replication/primary-backup/host.ts';
-import { decodeReplicaMessage } from '../../replication/primary-backup/messages.ts';
-import type { Entry } from '../../replication/primary-backup/storage.ts';
-import type { Mode } from '../../replication/primary-backup/view.ts';
+import type { ReplicaRequest } from '../../toolkit/replication/primary-backup/host.ts';
+import { decodeReplicaMessage } from '../../toolkit/replication/primary-backup/messages.ts';
+import type { Entry } from '../../toolkit/replication/primary-backup/storage.ts';
+import type { Mode } from '../../toolkit/replication/primary-backup/view.ts';
 import { must } from '../checker.ts';
 import type { Plan } from '../generic/plan.ts';
 import { World } from '../generic/world.ts';
-import type { CasInput, CasOutput } from '../../consistency/linearizability/models/compare-and-set.ts';
-import { HistoryRecorder } from '../../consistency/linearizability/recorder.ts';
+import type {
+  CasInput,
+  CasOutput,
+} from '../../toolkit/consistency/linearizability/models/compare-and-set.ts';
+import { HistoryRecorder } from '../../toolkit/consistency/linearizability/recorder.ts';
 import { checkLinearizable } from '../registers/linearizable.ts';
 import { primaryBackupProtocol, type GroupDisk, type PrimaryBackupWorld } from './protocols.ts';
 import { bytesOf, checkNotRefused, hotKey, numberOf, repeat } from './workload.ts';

@@ -1,14 +1,14 @@
 /** Both replication engines as protocols of the generic world, for scenarios, tests, benchmarks and the Lab. */
 import type { MemberId } from '../../consensus/member.ts';
-import type { PrimaryBackupConfig } from '../../replication/primary-backup/config.ts';
-import type { ReplicaRequest, ReplicaEffect } from '../../replication/primary-backup/host.ts';
-import { ViewMaster, type MasterEffect } from '../../replication/primary-backup/master.ts';
-import { PrimaryBackup } from '../../replication/primary-backup/primary-backup.ts';
-import { MemoryReplicaStorage, type StoredView } from '../../replication/primary-backup/storage.ts';
-import type { View } from '../../replication/primary-backup/view.ts';
-import type { QuorumConfig } from '../../replication/quorum/config.ts';
-import { QuorumStore } from '../../replication/quorum/quorum-store.ts';
-import { MemoryQuorumStorage } from '../../replication/quorum/storage.ts';
+import type { PrimaryBackupConfig } from '../../toolkit/replication/primary-backup/config.ts';
+import type { ReplicaRequest, ReplicaEffect } from '../../toolkit/replication/primary-backup/host.ts';
+import { ViewMaster, type MasterEffect } from '../../toolkit/replication/primary-backup/master.ts';
+import { PrimaryBackup } from '../../toolkit/replication/primary-backup/primary-backup.ts';
+import { MemoryReplicaStorage, type StoredView } from '../../toolkit/replication/primary-backup/storage.ts';
+import type { View } from '../../toolkit/replication/primary-backup/view.ts';
+import type { QuorumConfig } from '../../toolkit/replication/quorum/config.ts';
+import { QuorumStore } from '../../toolkit/replication/quorum/quorum-store.ts';
+import { MemoryQuorumStorage } from '../../toolkit/replication/quorum/storage.ts';
 import type { Protocol } from '../generic/protocol.ts';
 import type { World } from '../generic/world.ts';
 

@@ -2,12 +2,12 @@
 import type { SeededRandom } from '../../base/random.ts';
 import { descends } from '../../clocks/dotted-version-vector.ts';
 import type { MemberId } from '../../consensus/member.ts';
-import { settingsOf } from '../../replication/quorum/config.ts';
-import type { CausalContext } from '../../replication/quorum/host.ts';
-import { decodeQuorumMessage } from '../../replication/quorum/messages.ts';
-import { Placement } from '../../replication/quorum/placement.ts';
-import type { MemoryQuorumStorage, QuorumChange } from '../../replication/quorum/storage.ts';
-import { nameOf, type Version } from '../../replication/quorum/versions.ts';
+import { settingsOf } from '../../toolkit/replication/quorum/config.ts';
+import type { CausalContext } from '../../toolkit/replication/quorum/host.ts';
+import { decodeQuorumMessage } from '../../toolkit/replication/quorum/messages.ts';
+import { Placement } from '../../toolkit/replication/quorum/placement.ts';
+import type { MemoryQuorumStorage, QuorumChange } from '../../toolkit/replication/quorum/storage.ts';
+import { nameOf, type Version } from '../../toolkit/replication/quorum/versions.ts';
 import { must } from '../checker.ts';
 import type { Plan } from '../generic/plan.ts';
 import { World } from '../generic/world.ts';

@@ -1,6 +1,6 @@
-/** The rows of ../scenarios.ts for src/replication: what each mode promises, and what it must fail. */
-import type { Mode } from '../../replication/primary-backup/view.ts';
-import { quorumPerRegion, quorumPresets, type Quorum } from '../../replication/quorum/config.ts';
+/** The rows of ../scenarios.ts for src/toolkit/replication: what each mode promises, and what it must fail. */
+import type { Mode } from '../../toolkit/replication/primary-backup/view.ts';
+import { quorumPerRegion, quorumPresets, type Quorum } from '../../toolkit/replication/quorum/config.ts';
 import { drawPlan } from '../generic/plan.ts';
 import { fromSeeds, planned, type Scenario } from '../scenario.ts';
 import { nothingLost, playPrimaryBackup, replicasAgree } from './primary-backup.ts';

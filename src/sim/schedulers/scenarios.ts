@@ -6,13 +6,13 @@ import {
   describeAnomaly,
   violations,
   type IsolationLevel,
-} from '../../consistency/transactions/check.ts';
+} from '../../toolkit/consistency/transactions/check.ts';
 import { fromSeeds, type Scenario } from '../scenario.ts';
 import { TraceHash } from '../trace-hash.ts';
-import type { Scheduler } from '../../consistency/schedulers/scheduler.ts';
+import type { Scheduler } from '../../toolkit/consistency/schedulers/scheduler.ts';
 import { Session, type Operation } from './session.ts';
-import { SnapshotIsolation } from '../../consistency/schedulers/snapshot-isolation.ts';
-import { TwoPhaseLocking } from '../../consistency/schedulers/two-phase-locking.ts';
+import { SnapshotIsolation } from '../../toolkit/consistency/schedulers/snapshot-isolation.ts';
+import { TwoPhaseLocking } from '../../toolkit/consistency/schedulers/two-phase-locking.ts';
 
 const serializable = 'histories are serializable';
 const stepMs = 100;

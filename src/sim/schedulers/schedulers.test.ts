@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { checkTransactions, violations } from '../../consistency/transactions/check.ts';
-import type { Scheduler } from '../../consistency/schedulers/scheduler.ts';
+import { checkTransactions, violations } from '../../toolkit/consistency/transactions/check.ts';
+import type { Scheduler } from '../../toolkit/consistency/schedulers/scheduler.ts';
 import { Session } from './session.ts';
-import { SnapshotIsolation } from '../../consistency/schedulers/snapshot-isolation.ts';
-import { TwoPhaseLocking } from '../../consistency/schedulers/two-phase-locking.ts';
+import { SnapshotIsolation } from '../../toolkit/consistency/schedulers/snapshot-isolation.ts';
+import { TwoPhaseLocking } from '../../toolkit/consistency/schedulers/two-phase-locking.ts';
 
 /** A script such as "1rx 2wx 1c": transaction, read, write or commit, and key. Returns what did not go through. */
 function run(scheduler: Scheduler, script: string) {

@@ -1,6 +1,6 @@
 /** Runs transactions on a scheduler one operation at a time, and records them for the checker. */
-import type { MicroOperation, RecordedTransaction } from '../../consistency/transactions/history.ts';
-import type { Scheduled, Scheduler } from '../../consistency/schedulers/scheduler.ts';
+import type { MicroOperation, RecordedTransaction } from '../../toolkit/consistency/transactions/history.ts';
+import type { Scheduled, Scheduler } from '../../toolkit/consistency/schedulers/scheduler.ts';
 
 export type Operation = readonly ['r', key: string] | readonly ['append', key: string, element: number];
 

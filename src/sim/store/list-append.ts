@@ -5,7 +5,7 @@ import { headPrefix } from '../../replica/store/keys.ts';
 import type { StoreOutcome } from '../../replica/store/outcome.ts';
 import type { StorePosition } from '../../replica/store/session.ts';
 import { StoreTransaction } from '../../replica/store/transaction.ts';
-import type { MicroOperation, RecordedTransaction } from '../../consistency/transactions/history.ts';
+import type { MicroOperation, RecordedTransaction } from '../../toolkit/consistency/transactions/history.ts';
 import type { StoreDevice, StoreWorld } from './process.ts';
 
 type Step = (tx: StoreTransaction) => MicroOperation;

@@ -5,7 +5,11 @@
 import type { Isolation } from '../../consensus/machine/client-transaction.ts';
 import { must } from '../checker.ts';
 import { drawPlan, type Plan } from '../generic/plan.ts';
-import { checkTransactions, describeAnomaly, violations } from '../../consistency/transactions/check.ts';
+import {
+  checkTransactions,
+  describeAnomaly,
+  violations,
+} from '../../toolkit/consistency/transactions/check.ts';
 import { fromSeeds, planned, type Scenario } from '../scenario.ts';
 import { ListAppendClients } from './list-append.ts';
 import { LockClients } from './lock-clients.ts';

@@ -8,8 +8,8 @@ import type { TraceEvent } from '../../base/trace.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { TransportEvent } from '../../net/transport.ts';
-import type { GroupHost } from '../../replica/group/config.ts';
-import type { Group } from '../../replica/group/group.ts';
+import type { GroupHost } from '../../replica/raft-group/config.ts';
+import type { Group } from '../../replica/raft-group/raft-group.ts';
 import { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import {

@@ -13,7 +13,7 @@ import { nextHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { Documents } from '../../replica/documents/documents.ts';
 import { BatchLog } from '../../sync/batch-log.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { violationOf, must } from '../checker.ts';
 import { play } from './play.ts';

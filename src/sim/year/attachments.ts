@@ -1,5 +1,5 @@
 /** The club's attached files, and what "Safe" must mean. */
-import { dayMs } from '../../blobs/policy.ts';
+import { dayMs } from '../../services/files/policy.ts';
 import { covers } from '../../clocks/vector-clock.ts';
 import { FileFailure } from '../../space/files/failure.ts';
 import { isWhole } from '../../storage/whole-copy.ts';

@@ -6,10 +6,10 @@ import {
   readBookables,
   readWishes,
   withdrawWish,
-} from '../../bookings/booking-sheet.ts';
-import { conflictsIn } from '../../bookings/conflicts.ts';
+} from '../../services/bookings/booking-sheet.ts';
+import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import { covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
-import type { Charter } from '../../replica/group/charter.ts';
+import type { Charter } from '../../replica/raft-group/epoch-record.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { must } from '../checker.ts';
 import type { Member } from './member.ts';

@@ -6,7 +6,7 @@ import { Text } from '../../crdt/text/text.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { sizeClasses } from '../../replica/history/batch-index.ts';
 import type { SharedCheckpoint } from '../../replica/history/shared-checkpoint.ts';
-import { verifierInThread } from '../../space/history/guest/verifier-port.ts';
+import { verifierInThread } from '../../space/history/joiner/verifier-port.ts';
 import type { LazyAdapters } from '../../space/runtime/platform.ts';
 import { within } from '../../space/until.ts';
 import { must } from '../checker.ts';

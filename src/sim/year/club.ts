@@ -1,14 +1,14 @@
 /** Runs the steps of a plan on real runtimes. */
 import { assertNever } from '../../base/assert.ts';
 import { copyLog } from '../../space/backup/copy-log.ts';
-import type { Candidate } from '../../space/locks/locks.ts';
+import type { Candidate } from '../../space/access/api.ts';
 import { within } from '../../space/until.ts';
 import { Checkers } from './checkers.ts';
 import { Guests } from './guests.ts';
 import { Member } from './member.ts';
 import { features, pairOf, type Step, type YearPlan } from './plan.ts';
 import type { VirtualWorld } from './world.ts';
-import { feedBatches } from '../../space/backup/take-backup.ts';
+import { feedBatches } from '../../space/backup/ingest-backup.ts';
 import { Attachments } from './attachments.ts';
 import { Bookings } from './bookings.ts';
 import { pairedDevice } from './newcomers.ts';

@@ -4,23 +4,23 @@ import { firstPageIdOf } from '../../base/ids.ts';
 import { foundedSecret, type SpaceLink } from '../../base/space-keys.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { PeerNetwork } from '../../replica/peers/peer-network.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { spaceIdOf, type SpaceCredentials } from '../../space/locks/opening.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { spaceIdOf, type SpaceCredentials } from '../../space/access/opening.ts';
 import type { MailboxAdapter } from '../../space/mailbox/ports.ts';
 import * as mover from '../../space/erasure/move.ts';
-import * as locks from '../../space/web/space-locks.ts';
+import * as locks from '../../space/web/space-access.ts';
 import type { Device, HostEvent, OpenedPlatform, Platform, System } from '../../space/runtime/platform.ts';
 import { RenewableMesh } from '../../space/runtime/renewable-mesh.ts';
 import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { TextSession } from '../../space/documents.ts';
 import { invitationOf } from '../../space/link.ts';
 import type { VirtualWorld } from './world.ts';
-import { hashCurves } from '../locks/curves.ts';
+import { hashCurves } from '../access/curves.ts';
 import { isSignedBy, signatureOf } from '../signer.ts';
 import type { MemoryStore } from '../../storage/memory-store.ts';
 import { VirtualDisk } from './disk.ts';
 import { VirtualFileStore } from './file-store.ts';
-import { sealing } from './sealing.ts';
+import { sealing } from './encryption.ts';
 
 /** A device's connection to the mailbox host. */
 export interface Line {

@@ -2,7 +2,7 @@
 import { MailboxService } from '../../space/services/mailbox.ts';
 import { decodeBackup } from '../../sync/backup.ts';
 import { isPack, signatureBytes } from '../../sync/batch.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { decodePack } from '../../sync/packs/pack.ts';
 import { must } from '../checker.ts';
 import { VirtualDevice } from './device.ts';

@@ -5,12 +5,12 @@
 import { assert, assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { addBookable, readBookings, sheetTree } from '../../bookings/booking-sheet.ts';
+import { addBookable, readBookings, sheetTree } from '../../services/bookings/booking-sheet.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { GuestClient } from '../../guests/client.ts';
 import { forecastOf } from '../../guests/forecast.ts';
 import { stands } from '../../guests/person.ts';
-import { isClosed } from '../../guests/view.ts';
+import { isClosed } from '../../services/guest-links/view.ts';
 import { addDocument, removeDocument, restoreDocument } from '../../workspace/model/catalogue.ts';
 import { setClosed } from '../../workspace/model/date-poll.ts';
 import { restoreNode, trashNode } from '../../workspace/model/edits.ts';

@@ -10,7 +10,7 @@ import {
   type FileStore,
   type UpdateResult,
 } from '../../storage/file-store.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 
 export class MemoryBlob extends Blob {
   readonly #bytes: Uint8Array<ArrayBuffer>;

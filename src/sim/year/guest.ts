@@ -2,7 +2,7 @@
 import { assert } from '../../base/assert.ts';
 import { concatBytes, equalBytes } from '../../base/bytes.ts';
 import { GuestClient } from '../../guests/client.ts';
-import { decodeFragment } from '../../guests/keys.ts';
+import { decodeFragment } from '../../services/guest-links/keys.ts';
 import { ciphers } from './device.ts';
 import type { VirtualWorld } from './world.ts';
 

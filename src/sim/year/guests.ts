@@ -1,13 +1,13 @@
 /** Parents answer the club's date poll and take its shifts by guest links, between the steps of the members. */
 import { isGuestId, type DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { readBookings } from '../../bookings/booking-sheet.ts';
-import { slotEdits } from '../../bookings/dated-slots.ts';
+import { readBookings } from '../../services/bookings/booking-sheet.ts';
+import { slotEdits } from '../../services/bookings/dated-slots.ts';
 import type { GuestClient } from '../../guests/client.ts';
 import { stands } from '../../guests/person.ts';
 import type { Answerable } from '../../guests/members/intake.ts';
-import { readGuestLinks, type GuestLink } from '../../guests/members/links.ts';
-import { readGuests } from '../../guests/members/records.ts';
+import { readGuestLinks, type GuestLink } from '../../services/guest-links/links.ts';
+import { readGuests } from '../../services/guest-links/records.ts';
 import { datedTitle, type Dated } from '../../base/time-span.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { addAnswer, readPoll, setSeveral } from '../../workspace/model/poll.ts';

@@ -1,8 +1,8 @@
 /** The server's own mailbox host and codecs, on a folder in memory. */
 import type { StoredPart } from '../../../signaling-server/mailboxes/folder.ts';
 import { Mailboxes, type Folder } from '../../../signaling-server/mailboxes/mailboxes.ts';
-import { Metrics } from '../../../signaling-server/metrics.ts';
-import { defaultLimits } from '../../../signaling-server/limits.mjs';
+import { Metrics } from '../../../signaling-server/limits/metrics.ts';
+import { defaultLimits } from '../../../signaling-server/limits/limits.mjs';
 import type { Clock } from '../../base/ports.ts';
 import {
   decodeAnswer,
@@ -11,8 +11,8 @@ import {
   protocolVersion,
   type Answer,
   type Request,
-} from '../../mailbox/messages.ts';
-import type { Reply } from '../../mailbox/ports.ts';
+} from '../../services/mailbox/messages.ts';
+import type { Reply } from '../../services/mailbox/ports.ts';
 import { isSignedBy } from '../signer.ts';
 
 /** By id, in the order in which the host lists them. */

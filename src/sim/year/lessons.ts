@@ -5,8 +5,8 @@
 import { assert, assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { addBookable, addWish, readBookables } from '../../bookings/booking-sheet.ts';
-import { setOfflineSignUp } from '../../bookings/held-tickets.ts';
+import { addBookable, addWish, readBookables } from '../../services/bookings/booking-sheet.ts';
+import { setOfflineSignUp } from '../../services/bookings/held-tickets.ts';
 import { serveUnattended } from '../../guests/members/unattended.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
 import { datedTitle } from '../../base/time-span.ts';

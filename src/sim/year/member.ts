@@ -1,15 +1,15 @@
 /** A member of the club: a device with the app's services, and what the checkers remember of it. */
-import { mailboxKeysOf } from '../../mailbox/keys.ts';
+import { mailboxKeysOf } from '../../services/mailbox/keys.ts';
 import { promisesOf, type Promises } from '../../space/mailbox/promises.ts';
-import { GroupService } from '../../space/services/group.ts';
+import { GroupService } from '../../space/services/raft-group.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
 import { NamesService } from '../../space/services/names.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { VirtualDevice } from './device.ts';
 import { catalogueIdOf } from '../../base/ids.ts';
 import { GuestService } from '../../guests/members/service.ts';
 import { Directory } from '../../workspace/model/people.ts';
-import type { KnownDecisions } from '../../bookings/known-decisions.ts';
+import type { KnownDecisions } from '../../services/bookings/known-decisions.ts';
 import type { ValuesSession } from '../../space/documents.ts';
 import type { Files } from '../../space/files/files.ts';
 import { BookingService } from '../../space/services/bookings.ts';

@@ -1,7 +1,7 @@
 /** Links in memory, and the signaling rooms in which devices see each other and exchange notes about locks. */
 import { toHex } from '../../base/bytes.ts';
 import type { LinkId, TransportEvent } from '../../net/transport.ts';
-import type { EnterOldRoom } from '../../space/locks/old-rooms.ts';
+import type { EnterOldRoom } from '../../space/access/old-rooms.ts';
 import { MemoryNetwork } from '../../space/process/memory-network.ts';
 import type { Room, System } from '../../space/runtime/platform.ts';
 import type { RoomMesh } from '../../space/runtime/renewable-mesh.ts';

@@ -6,16 +6,21 @@ import { assert, assertNever } from '../../base/assert.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
 import type { SheetReply } from '../../base/sheet-reply.ts';
-import { addWish, readBookings, withdrawWish, type Bookable } from '../../bookings/booking-sheet.ts';
-import { sharedQuestionKey, sharesReplies } from '../../bookings/sign-up.ts';
-import { isWaiting, joinWaitingList, readWaiters, singleAttemptOf } from '../../bookings/waiting-list.ts';
+import { addWish, readBookings, withdrawWish, type Bookable } from '../../services/bookings/booking-sheet.ts';
+import { sharedQuestionKey, sharesReplies } from '../../services/bookings/sign-up.ts';
+import {
+  isWaiting,
+  joinWaitingList,
+  readWaiters,
+  singleAttemptOf,
+} from '../../services/bookings/waiting-list.ts';
 import type { GuestClient } from '../../guests/client.ts';
 import { wishNameOf } from '../../guests/members/guest-requests.ts';
 import { itemOf } from '../../guests/members/items.ts';
 import { bookFor, cancelFor } from '../../guests/members/on-behalf.ts';
-import { profileOf, readGuests } from '../../guests/members/records.ts';
+import { profileOf, readGuests } from '../../services/guest-links/records.ts';
 import { stands } from '../../guests/person.ts';
-import type { SheetContent } from '../../guests/view.ts';
+import type { SheetContent } from '../../services/guest-links/view.ts';
 import { must } from '../checker.ts';
 import { itemsOf, openAsGuest } from './guest.ts';
 import { addGuestDocuments, shiftsId, targetOf } from './guests.ts';

@@ -1,5 +1,5 @@
 /** The scenarios that run whole runtimes on the virtual platform. They need Node. */
-import { locksScenario } from '../locks/scenario.ts';
+import { locksScenario } from '../access/scenario.ts';
 import { mailboxScenario } from '../mailbox/scenario.ts';
 import { packsScenario } from '../packs/scenario.ts';
 import type { AsyncScenario } from '../scenario.ts';

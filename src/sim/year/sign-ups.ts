@@ -5,12 +5,12 @@
 import { assert, assertNever } from '../../base/assert.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { deviceOf, readBookings } from '../../bookings/booking-sheet.ts';
-import { closingKey, closingOf, closingValue } from '../../bookings/sign-up.ts';
+import { deviceOf, readBookings } from '../../services/bookings/booking-sheet.ts';
+import { closingKey, closingOf, closingValue } from '../../services/bookings/sign-up.ts';
 import { isLate, replyOf, wishNameOf } from '../../guests/members/guest-requests.ts';
 import { itemOf } from '../../guests/members/items.ts';
 import { answerFor, bookFor } from '../../guests/members/on-behalf.ts';
-import { readGuest } from '../../guests/members/records.ts';
+import { readGuest } from '../../services/guest-links/records.ts';
 import { stands } from '../../guests/person.ts';
 import { readPoll } from '../../workspace/model/poll.ts';
 import { must } from '../checker.ts';

@@ -1,6 +1,6 @@
 import type { StoreTransaction } from '../../storage/store.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { rangesOf } from '../../sync/packs/key.ts';
 import { decodePack } from '../../sync/packs/pack.ts';
 

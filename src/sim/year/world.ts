@@ -6,7 +6,7 @@ import { nextTick } from 'node:process';
 import { SeededRandom } from '../../base/random.ts';
 import type { System } from '../../space/runtime/platform.ts';
 import { must } from '../checker.ts';
-import { EventHeap } from '../event-heap.ts';
+import { EventHeap } from '../../base/event-heap.ts';
 import { VirtualHost } from './host.ts';
 import { VirtualNetwork } from './network.ts';
 import { longLogBatches } from '../../replica/history/history.ts';

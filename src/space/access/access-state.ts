@@ -1,11 +1,11 @@
 /** What screens and programs are told of a space's locks, from the gate and the locks that were heard. */
 import { fromHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, isId } from '../../base/ids.ts';
-import type { Gate } from '../../replica/locks/gate.ts';
+import type { Gate } from '../../replica/access/gate.ts';
 import type { Replica } from '../../replica/replica.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { isListed, rootOf } from '../../sync/locks/access.ts';
-import type { Lock, PublicKey } from '../../sync/locks/records.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { isListed, rootOf } from '../../sync/access/access.ts';
+import type { Lock, PublicKey } from '../../sync/access/records.ts';
 import {
   isFounders,
   type Holder,
@@ -13,10 +13,10 @@ import {
   type LockTransition,
   type Succession,
   firstOf,
-} from '../../sync/locks/succession.ts';
+} from '../../sync/access/succession.ts';
 import { kindIn } from './device-kind.ts';
 import { founderBySecret } from './founder.ts';
-import type { EditingLink, LockInForce, LockState, Offer, LockSigner } from './locks.ts';
+import type { EditingLink, LockInForce, LockState, Offer, LockSigner } from './api.ts';
 import type { Statements } from './statements.ts';
 import type { KnownTerms } from './terms.ts';
 

@@ -13,10 +13,10 @@ import {
   lineOf,
   rootOf,
   upTo,
-} from '../../sync/locks/access.ts';
-import type { Lock, PublicKey } from '../../sync/locks/records.ts';
+} from '../../sync/access/access.ts';
+import type { Lock, PublicKey } from '../../sync/access/records.ts';
 import type { Admins } from './admins.ts';
-import { deviceOf } from './lock-state.ts';
+import { deviceOf } from './access-state.ts';
 import type { KnownTerms } from './terms.ts';
 
 /** `own`: the line that the device follows. `under`: the locks by which it works. */

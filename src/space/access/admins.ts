@@ -14,8 +14,8 @@ import {
   isByAdmin,
   isUnder,
   type LockChain,
-} from '../../sync/locks/access.ts';
-import type { Ciphers } from '../../sync/locks/lock-keys.ts';
+} from '../../sync/access/access.ts';
+import type { Ciphers } from '../../sync/access/key-rotation.ts';
 import {
   areGrantsSigned,
   grantMessage,
@@ -27,9 +27,9 @@ import {
   type Grant,
   type Lock,
   type PublicKey,
-} from '../../sync/locks/records.ts';
+} from '../../sync/access/records.ts';
 import type { Device, Platform } from '../runtime/platform.ts';
-import { bytesIn } from '../../sync/locks/keyring.ts';
+import { bytesIn } from '../../sync/access/keyring.ts';
 import type { Jobs } from '../runtime/jobs.ts';
 
 export interface AccessContext {

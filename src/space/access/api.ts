@@ -1,6 +1,6 @@
 /**
  * Who may read and write in a space, as screens and programs see it and change it. The rules are in
- * src/sync/locks/SPEC.md.
+ * src/sync/access/SPEC.md.
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 

@@ -2,13 +2,13 @@
 import { decisionRecordIdOf, type DeviceId, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import { hasPersonalEdit } from '../../replica/documents/automatic-edits.ts';
 import { editsIn, type Edit } from '../../replica/documents/edits-in.ts';
-import { writersIn } from '../../replica/locks/new-lock.ts';
+import { writersIn } from '../../replica/access/new-access-list.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { isListed } from '../../sync/locks/access.ts';
-import { readRecord, type PublicKey } from '../../sync/locks/records.ts';
-import { deviceOf } from './lock-state.ts';
-import type { Candidate, EditingLink } from './locks.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { isListed } from '../../sync/access/access.ts';
+import { readRecord, type PublicKey } from '../../sync/access/records.ts';
+import { deviceOf } from './access-state.ts';
+import type { Candidate, EditingLink } from './api.ts';
 import { readLogEnds } from './log-ends.ts';
 
 /** Typing makes a batch for each key, so the last words are spread over this many. */

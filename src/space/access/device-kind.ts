@@ -1,7 +1,7 @@
 /** What tells a person's devices apart, since they all have the person's name. A device says it of itself. */
 import { fromHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId } from '../../base/ids.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { Platform } from '../runtime/platform.ts';
 import type { Statements } from './statements.ts';
 

@@ -1,14 +1,14 @@
 import { toHex } from '../../base/bytes.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
-import type { EarlierKey } from '../../mailbox/handover.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { adminsIn } from '../../sync/locks/access.ts';
-import { bytesIn } from '../../sync/locks/keyring.ts';
-import { isKeyOf } from '../../sync/locks/lock-keys.ts';
-import type { Evidence } from '../../sync/locks/records.ts';
+import type { EarlierKey } from '../../services/mailbox/handover.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { adminsIn } from '../../sync/access/access.ts';
+import { bytesIn } from '../../sync/access/keyring.ts';
+import { isKeyOf } from '../../sync/access/key-rotation.ts';
+import type { Evidence } from '../../sync/access/records.ts';
 import type { AccessContext } from './admins.ts';
-import type { LockInForce } from './locks.ts';
+import type { LockInForce } from './api.ts';
 import { recentRooms } from './old-rooms.ts';
 
 /** The latest first. Locks hold the keys before them, so a device that joined later has them too (LOCK18). */

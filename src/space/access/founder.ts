@@ -2,7 +2,7 @@
 import { deviceIdOf, type DeviceId } from '../../base/ids.ts';
 import { isFounderOf } from '../../base/space-keys.ts';
 import type { Replica } from '../../replica/replica.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 
 /** Undefined until the founder's certificate has come, and for secrets that name nobody. */
 export function founderBySecret(

@@ -16,10 +16,10 @@ import type { Value } from '../../crdt/value.ts';
 import type { TextTimeline } from '../../replica/documents/text-timeline.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { documentSection, type Batch } from '../../sync/batch.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { type LogReader, detached } from '../reading/log-reader.ts';
 import { readTimeline } from '../reading/read-timeline.ts';
-import { cutOf } from './lock-context.ts';
+import { cutOf } from './rotation-context.ts';
 
 /** What devices write by themselves, and bookings, which are released on their sheet. */
 const automatic =

@@ -1,17 +1,17 @@
 /**
  * Where a device hands out locks and hears of them: in the rooms that it has left, in the room of a
- * link that it was given, and in its own. `sync/locks/notes.ts` says what is said there.
+ * link that it was given, and in its own. `sync/access/notes.ts` says what is said there.
  */
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { OldRoom as WebOldRoom, Servers } from '../../net/webrtc/old-room.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import type { LockChain } from '../../sync/locks/access.ts';
-import { bytesIn } from '../../sync/locks/keyring.ts';
-import { decodeNote, encodeNote, Notes, type Note } from '../../sync/locks/notes.ts';
-import type { Evidence } from '../../sync/locks/records.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import type { LockChain } from '../../sync/access/access.ts';
+import { bytesIn } from '../../sync/access/keyring.ts';
+import { decodeNote, encodeNote, Notes, type Note } from '../../sync/access/notes.ts';
+import type { Evidence } from '../../sync/access/records.ts';
 import type { System } from '../runtime/platform.ts';
 
 /** For this long an old link is told what has happened. */

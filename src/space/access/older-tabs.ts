@@ -5,7 +5,7 @@
  */
 import { catalogueIdOf, lockNote, type SpaceId } from '../../base/ids.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { System } from '../runtime/platform.ts';
 import { within } from '../until.ts';
 

@@ -2,11 +2,11 @@
 import type { SpaceId } from '../../base/ids.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { spaceKeysOf, type LockedLink, type SpaceKeys } from '../../base/space-keys.ts';
-import { Gate } from '../../replica/locks/gate.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { bytesIn, emptyKeyring, keyOf, withLink } from '../../sync/locks/keyring.ts';
-import type { Ciphers } from '../../sync/locks/lock-keys.ts';
-import { nobleCurves } from '../../sync/locks/noble-curves.ts';
+import { Gate } from '../../replica/access/gate.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { bytesIn, emptyKeyring, keyOf, withLink } from '../../sync/access/keyring.ts';
+import type { Ciphers } from '../../sync/access/key-rotation.ts';
+import { nobleCurves } from '../../sync/access/noble-curves.ts';
 import { generationMax } from '../../sync/generation.ts';
 
 export const ciphers: Ciphers = { crypto: nobleCrypto, curves: nobleCurves };

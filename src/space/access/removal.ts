@@ -1,14 +1,14 @@
 /** What a removal means for the codes and persons of the removed devices (LOCK35, LOCK36, LOCK40). */
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId } from '../../base/ids.ts';
-import type { PublicKey } from '../../sync/locks/records.ts';
+import type { PublicKey } from '../../sync/access/records.ts';
 import { codeIdOf, fingerprintOf, isKey } from '../recovery/code.ts';
 import type { Codes } from '../recovery/codes.ts';
 import { personsIn, tiedTo } from '../recovery/same-person.ts';
 import type { Admins } from './admins.ts';
 import { kindIn, ownKind } from './device-kind.ts';
-import { deviceOf } from './lock-state.ts';
-import type { LockState, NewLock } from './locks.ts';
+import { deviceOf } from './access-state.ts';
+import type { LockState, NewLock } from './api.ts';
 import type { Statements } from './statements.ts';
 import type { KnownTerms, Terms } from './terms.ts';
 

@@ -4,10 +4,10 @@
  */
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { Replica } from '../../replica/replica.ts';
-import { generationUnder, accessOf, rootOf } from '../../sync/locks/access.ts';
-import { bytesIn } from '../../sync/locks/keyring.ts';
-import { isKeyOf, olderKeysOf, rootIn } from '../../sync/locks/lock-keys.ts';
-import type { Lock } from '../../sync/locks/records.ts';
+import { generationUnder, accessOf, rootOf } from '../../sync/access/access.ts';
+import { bytesIn } from '../../sync/access/keyring.ts';
+import { isKeyOf, olderKeysOf, rootIn } from '../../sync/access/key-rotation.ts';
+import type { Lock } from '../../sync/access/records.ts';
 import {
   firstOf,
   moveOf,
@@ -15,10 +15,10 @@ import {
   type Holder,
   type LockTransition,
   type Succession,
-} from '../../sync/locks/succession.ts';
+} from '../../sync/access/succession.ts';
 import type { Device } from '../runtime/platform.ts';
-import { deviceOf } from './lock-state.ts';
-import type { Merged } from './sign-lock.ts';
+import { deviceOf } from './access-state.ts';
+import type { Merged } from './sign-access-list.ts';
 
 export function readmits(
   { gate, removedDevices }: Replica,

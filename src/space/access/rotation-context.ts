@@ -3,9 +3,9 @@ import { catalogueIdOf, type DeviceId, type ReplicaId, type SpaceId } from '../.
 import type { Document } from '../../crdt/document/document.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
 import type { Replica } from '../../replica/replica.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import type { LockChain } from '../../sync/locks/access.ts';
-import { decodeRecord, type LockRecord } from '../../sync/locks/records.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import type { LockChain } from '../../sync/access/access.ts';
+import { decodeRecord, type LockRecord } from '../../sync/access/records.ts';
 
 /** By batch id: the locks of earlier roots, and the records by which devices came in under the last of them. */
 const lineageMap = 'lineage';

@@ -8,7 +8,7 @@ import { AlwaysOn } from '../../../headless/always-on.ts';
 import { exportTo, importFrom } from '../../../headless/backup.ts';
 import { createSignalingServer, type SignalingServer } from '../../../signaling-server/server.ts';
 import { catalogueIdOf, lockNote } from '../../base/ids.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { invitationOf } from '../link.ts';
 import { openSpace, ReadOnly, type Space } from '../node.ts';
 

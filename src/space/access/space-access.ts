@@ -1,16 +1,16 @@
 /**
  * The locks of an open space, in a tab and in Node. It hears of locks, stores the
  * keyring, unseals the new key and has the space opened again. What to do is decided
- * in `sync/locks/succession.ts`, and what counts in `replica/locks/gate.ts`.
+ * in `sync/access/succession.ts`, and what counts in `replica/access/gate.ts`.
  */
 import { toBase64Url, toHex } from '../../base/bytes.ts';
 import { isReplaced, type Keyring } from '../../base/keyring.ts';
 import { drawLinkSeed, encodeLinkFragment } from '../../base/space-keys.ts';
-import type { EarlierKey } from '../../mailbox/handover.ts';
+import type { EarlierKey } from '../../services/mailbox/handover.ts';
 import type { ReplicaDriver, Shown } from '../../replica/replica-driver.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { accessOf, idsOf, rootOf, type Root, lineOf } from '../../sync/locks/access.ts';
-import { HeardRecords, newsOf } from '../../sync/locks/heard.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { accessOf, idsOf, rootOf, type Root, lineOf } from '../../sync/access/access.ts';
+import { HeardRecords, newsOf } from '../../sync/access/received.ts';
 import {
   bytesIn,
   emptyKeyring,
@@ -21,8 +21,8 @@ import {
   withNews,
   withoutInvitation,
   withRecords,
-} from '../../sync/locks/keyring.ts';
-import { linkKeyOf } from '../../sync/locks/lock-keys.ts';
+} from '../../sync/access/keyring.ts';
+import { linkKeyOf } from '../../sync/access/key-rotation.ts';
 import {
   encodeRecord,
   lockKeyBytes,
@@ -30,7 +30,7 @@ import {
   type Receipt,
   type Evidence,
   type Lock,
-} from '../../sync/locks/records.ts';
+} from '../../sync/access/records.ts';
 import {
   acceptancesOf,
   firstOf,
@@ -43,23 +43,23 @@ import {
   type LockTransition,
   declinedOf,
   ownLineOf,
-} from '../../sync/locks/succession.ts';
-import { Places } from '../recovery/places.ts';
+} from '../../sync/access/succession.ts';
+import { Places } from '../recovery/pointer-hosts.ts';
 import type { Platform } from '../runtime/platform.ts';
 import { until } from '../until.ts';
 import { rootsByAdmins } from './admin-offers.ts';
 import { readCandidates } from './candidates.ts';
-import { deviceOf, lockStateOf, offerOf, signedOf } from './lock-state.ts';
-import type { Candidate, Locks, LockState, NewLock } from './locks.ts';
+import { deviceOf, lockStateOf, offerOf, signedOf } from './access-state.ts';
+import type { Candidate, Locks, LockState, NewLock } from './api.ts';
 import { OldRooms, type EnterOldRoom } from './old-rooms.ts';
 import { ciphers, type SpaceCredentials } from './opening.ts';
-import { lineageIn } from './lock-context.ts';
+import { lineageIn } from './rotation-context.ts';
 import { Admins } from './admins.ts';
 import { Codes } from '../recovery/codes.ts';
 import { earlierKeysOf } from './earlier-keys.ts';
 import { reportsIn } from './removal.ts';
 import { mergedWith, predatesErasure, readmits, successionWithoutRivals } from './rivals.ts';
-import { signLock, type Merged } from './sign-lock.ts';
+import { signLock, type Merged } from './sign-access-list.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import { Statements } from './statements.ts';
 import { KnownTerms } from './terms.ts';

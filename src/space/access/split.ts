@@ -4,11 +4,11 @@
  */
 import type { SpaceId } from '../../base/ids.ts';
 import type { Replica } from '../../replica/replica.ts';
-import type { LockChain } from '../../sync/locks/access.ts';
-import type { Lock } from '../../sync/locks/records.ts';
-import { isFounders, type Holder } from '../../sync/locks/succession.ts';
-import { lineageIn } from './lock-context.ts';
-import { deviceOf } from './lock-state.ts';
+import type { LockChain } from '../../sync/access/access.ts';
+import type { Lock } from '../../sync/access/records.ts';
+import { isFounders, type Holder } from '../../sync/access/succession.ts';
+import { lineageIn } from './rotation-context.ts';
+import { deviceOf } from './access-state.ts';
 
 /** This device has started a root that does not go back to the founder. */
 export const hasGoneOnAlone = (holder: Holder, line: LockChain): boolean =>

@@ -5,9 +5,9 @@
 import { fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import { isWeakKey } from '../../base/weak-keys.ts';
 import type { Value } from '../../crdt/value.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import type { Ciphers } from '../../sync/locks/lock-keys.ts';
-import type { PublicKey } from '../../sync/locks/records.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import type { Ciphers } from '../../sync/access/key-rotation.ts';
+import type { PublicKey } from '../../sync/access/records.ts';
 import type { Device } from '../runtime/platform.ts';
 import type { Admins } from './admins.ts';
 

@@ -5,8 +5,8 @@
 import { toHex, utf8 } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
 import { lockRecordsMax } from '../../base/limits.ts';
-import { idsOf, upTo } from '../../sync/locks/access.ts';
-import type { Evidence, Lock, LockRecord } from '../../sync/locks/records.ts';
+import { idsOf, upTo } from '../../sync/access/access.ts';
+import type { Evidence, Lock, LockRecord } from '../../sync/access/records.ts';
 import type { AccessContext } from './admins.ts';
 import { type DeviceKind, readKind } from './device-kind.ts';
 import {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
-import { decodeBackupWithLocks, encodeBackupWithLocks } from './backup-with-locks.ts';
+import { decodeBackupWithLocks, encodeBackupWithLocks } from './backup-with-access.ts';
 
 const parts = { lockFiles: [Uint8Array.of(1, 2), Uint8Array.of(3)], backup: Uint8Array.of(4, 5) };
 const bytes = encodeBackupWithLocks(parts);

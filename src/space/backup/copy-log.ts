@@ -5,11 +5,11 @@ import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { type Backup, encodeBackupHead, encodeBackupItems } from '../../sync/backup.ts';
 import { type Batch, isPack, isSigned } from '../../sync/batch.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { Item } from '../../sync/packs/items.ts';
 import { LogReader, UnreadableLog } from '../reading/log-reader.ts';
 import type { Watched } from '../until.ts';
-import { sealBlob } from './sealed-backup.ts';
+import { sealBlob } from './encrypted-backup.ts';
 
 /**
  * In the clock of an incomplete file, this entry counts the missing batches. No log has that id, so no

@@ -5,8 +5,8 @@
 import type { Crypto } from '../../base/ports.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import { countAhead, covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
-import { decodeBackupWithLocks } from './backup-with-locks.ts';
-import { isSealedWith, openBackup, type BackupRefusal } from './sealed-backup.ts';
+import { decodeBackupWithLocks } from './backup-with-access.ts';
+import { isSealedWith, openBackup, type BackupRefusal } from './encrypted-backup.ts';
 import type { Backup } from '../../sync/backup.ts';
 import { decodeBatch, isPack, recordKinds } from '../../sync/batch.ts';
 import { until, type Watched } from '../until.ts';

@@ -4,7 +4,7 @@ import { decodeStored } from '../../replica/disk/stored-batches.ts';
 import { PackDirectory } from '../../replica/history/pack-directory.ts';
 import type { BatchKey, StoredSpace } from '../../storage/store.ts';
 import { isSigned, type Batch } from '../../sync/batch.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { signaturesKeyOf } from '../../sync/packs/key.ts';
 import { encodePack } from '../../sync/packs/pack.ts';
 import { readPack } from '../history/stored-log.ts';

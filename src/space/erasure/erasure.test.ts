@@ -5,14 +5,14 @@ import { firstPageIdOf, type DocumentId } from '../../base/ids.ts';
 import { encodeTextOps } from '../../crdt/text/codec.ts';
 import { Text } from '../../crdt/text/text.ts';
 import { textSection } from '../../sync/batch.ts';
-import { encodeCarried } from '../../sync/locks/carried.ts';
+import { encodeCarried } from '../../sync/access/carried.ts';
 import { TextTimeline } from '../../replica/documents/text-timeline.ts';
 import { diskOf, mailboxesOf, unsay } from '../../sim/year/erasures.ts';
 import { MemoryBlob } from '../../sim/year/file-store.ts';
 import { Member } from '../../sim/year/member.ts';
 import type { VirtualWorld } from '../../sim/year/world.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { feedBatches } from '../backup/take-backup.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { feedBatches } from '../backup/ingest-backup.ts';
 import { inClub, visit } from '../services/club.testing.ts';
 import { NamesService } from '../services/names.ts';
 

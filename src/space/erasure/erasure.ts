@@ -4,12 +4,12 @@
  */
 import { equalBytes, toHex, utf8 } from '../../base/bytes.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
-import type { Gate } from '../../replica/locks/gate.ts';
+import type { Gate } from '../../replica/access/gate.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { decodeList } from '../../sync/locks/carried.ts';
-import { emptyKeyring } from '../../sync/locks/keyring.ts';
-import type { ErasureOutcome } from '../locks/locks.ts';
-import type { SpaceLocks } from '../locks/space-locks.ts';
+import { decodeList } from '../../sync/access/carried.ts';
+import { emptyKeyring } from '../../sync/access/keyring.ts';
+import type { ErasureOutcome } from '../access/api.ts';
+import type { SpaceLocks } from '../access/space-access.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until, within } from '../until.ts';
 import type * as Mover from './move.ts';

@@ -5,8 +5,8 @@
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { virtualReplicaOf } from '../../sync/branches.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { decodeCarried } from '../../sync/locks/carried.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { decodeCarried } from '../../sync/access/carried.ts';
 import { streamOf, type Change } from './operations.ts';
 
 /** An empty rival for each batch at which the new generation knows a branch to begin. They are never stored. */

@@ -7,7 +7,7 @@ import type { Documents } from '../../replica/documents/documents.ts';
 import type { ErasurePort } from '../../replica/erasure-port.ts';
 import { unverifiedKey } from '../../replica/history/history.ts';
 import { isBlockKey } from '../../replica/history/batch-index.ts';
-import type { Gate } from '../../replica/locks/gate.ts';
+import type { Gate } from '../../replica/access/gate.ts';
 import type { CommitResult, StoreTransaction } from '../../storage/store.ts';
 import {
   decodeBatch,
@@ -21,9 +21,9 @@ import {
   withSignature,
 } from '../../sync/batch.ts';
 import { certificateFor } from '../../sync/certificate.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { pickedIncarnation, generationOf } from '../../sync/generation.ts';
-import { decodeList, encodeCarried, encodeList } from '../../sync/locks/carried.ts';
+import { decodeList, encodeCarried, encodeList } from '../../sync/access/carried.ts';
 import { rangesOf } from '../../sync/packs/key.ts';
 import { fileListIdOf } from '../files/list-id.ts';
 import { inSlices } from '../runtime/in-slices.ts';

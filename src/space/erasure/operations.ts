@@ -8,7 +8,7 @@ import { documentEngine } from '../../replica/documents/document-engine.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import { documentSection, textSection, type Batch, type Operations, type Section } from '../../sync/batch.ts';
-import { carriedBy, carriedSection, type Carried } from '../../sync/locks/carried.ts';
+import { carriedBy, carriedSection, type Carried } from '../../sync/access/carried.ts';
 import type { Reading } from '../../sync/pasts.ts';
 
 /** What one author did to one document. `end`: the first counter after it. */

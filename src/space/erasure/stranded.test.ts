@@ -1,6 +1,6 @@
 /** Disks on which version 1.0 stored a checkpoint of the erased generation. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { Gate } from '../../replica/locks/gate.ts';
+import { Gate } from '../../replica/access/gate.ts';
 import { VirtualDevice } from '../../sim/year/device.ts';
 import { VirtualWorld } from '../../sim/year/world.ts';
 import * as stranded from './stranded.ts';

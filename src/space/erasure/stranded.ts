@@ -23,9 +23,9 @@ import {
   unsignedBatch,
   type Batch,
 } from '../../sync/batch.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { generationOf } from '../../sync/generation.ts';
-import { encodeList } from '../../sync/locks/carried.ts';
+import { encodeList } from '../../sync/access/carried.ts';
 import { runsIn } from '../../sync/packs/pack.ts';
 import type { Platform } from '../runtime/platform.ts';
 import { isDamaged, keyOf, readLog, replacePacks, type DiskLog } from './disk-log.ts';

@@ -1,8 +1,8 @@
 /** For an erasure: ends guest links, and deletes what guests have taken back (GUEST12). */
 import { isGuestId, isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import { isAnswerableKind } from '../../base/document-kinds.ts';
-import { deleteSecrets, guestLinksMap, readGuestLinks } from '../../guests/members/links.ts';
-import { deleteSuperseded, profileOf, readGuest } from '../../guests/members/records.ts';
+import { deleteSecrets, guestLinksMap, readGuestLinks } from '../../services/guest-links/links.ts';
+import { deleteSuperseded, profileOf, readGuest } from '../../services/guest-links/records.ts';
 import type { Editor } from './tidy.ts';
 
 export function tidyGuests(editor: Editor, catalogueId: DocumentId): void {

@@ -15,7 +15,7 @@ import { ClearableRegister } from '../../crdt/registers/clearable-register.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { ErasurePort } from '../../replica/erasure-port.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { fileListIdOf } from '../files/list-id.ts';
 import { contentsOf, isSame, treesOf } from './contents.ts';
 import { tidyGuests } from './tidy-guests.ts';

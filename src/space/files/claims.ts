@@ -1,6 +1,6 @@
 /** What a device writes of itself into the list of files. */
 import type { DeviceId } from '../../base/ids.ts';
-import type { Claim, ListedDevice } from '../../blobs/placement.ts';
+import type { Claim, ListedDevice } from '../../services/files/placement.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { FileId } from '../../storage/file-store.ts';
 

@@ -4,7 +4,7 @@
  * until the space has a file.
  */
 import type { DeviceId } from '../../base/ids.ts';
-import { tickEveryMs } from '../../blobs/timing.ts';
+import { tickEveryMs } from '../../services/files/timing.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { isFileMessage, type LinkId, type Transport } from '../../net/transport.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';

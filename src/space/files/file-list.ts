@@ -4,9 +4,15 @@
  */
 import { isBatchId as isHash, isId, type DeviceId } from '../../base/ids.ts';
 import { plainLine } from '../../base/plain-line.ts';
-import { fileBytesMax } from '../../blobs/layout.ts';
-import { defaultPolicy } from '../../blobs/policy.ts';
-import type { Claim, FileList, FilePolicy, ListedDevice, ListedFile } from '../../blobs/placement.ts';
+import { fileBytesMax } from '../../services/files/layout.ts';
+import { defaultPolicy } from '../../services/files/policy.ts';
+import type {
+  Claim,
+  FileList,
+  FilePolicy,
+  ListedDevice,
+  ListedFile,
+} from '../../services/files/placement.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { FileId } from '../../storage/file-store.ts';

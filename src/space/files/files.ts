@@ -1,6 +1,6 @@
 /** `space.files`: files of any kind, kept on several devices. See docs/library-files.md. */
-import { fileBytesMax } from '../../blobs/layout.ts';
-import type { FilePolicy } from '../../blobs/placement.ts';
+import { fileBytesMax } from '../../services/files/layout.ts';
+import type { FilePolicy } from '../../services/files/placement.ts';
 import { fileIdIn } from './address.ts';
 import { FileFailure } from './failure.ts';
 import { FileDriver, type FileHost } from './file-driver.ts';

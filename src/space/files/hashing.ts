@@ -1,7 +1,7 @@
 /** Reads a file piece by piece, so that memory does not grow with its size. */
 import { toHex } from '../../base/bytes.ts';
-import { standardLayout as layout } from '../../blobs/layout.ts';
-import { encodeManifest } from '../../blobs/manifest.ts';
+import { standardLayout as layout } from '../../services/files/layout.ts';
+import { encodeManifest } from '../../services/files/manifest.ts';
 import type { FileId } from '../../storage/file-store.ts';
 
 /** WebCrypto is four times as fast as hashing in JavaScript, and does not block the page. */

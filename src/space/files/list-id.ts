@@ -2,7 +2,7 @@
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { idBytes, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 
 export function fileListIdOf(spaceId: SpaceId): DocumentId {
   return toHex(

@@ -1,10 +1,10 @@
 /** A `FileNode` with its ports. It loads with the space's first file. */
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
-import { FileNode } from '../../blobs/file-node.ts';
-import { standardLayout } from '../../blobs/layout.ts';
-import { dayMs } from '../../blobs/policy.ts';
-import type { FilePeer, FilePorts } from '../../blobs/ports.ts';
+import { FileNode } from '../../services/files/file-node.ts';
+import { standardLayout } from '../../services/files/layout.ts';
+import { dayMs } from '../../services/files/policy.ts';
+import type { FilePeer, FilePorts } from '../../services/files/ports.ts';
 import type { PeerStatus } from '../../replica/status.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { FileDriver } from './file-driver.ts';

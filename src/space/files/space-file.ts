@@ -1,9 +1,9 @@
 /** One file of a space: where its copies are, and what can be done with it. */
 import type { DeviceId } from '../../base/ids.ts';
-import { standardLayout } from '../../blobs/layout.ts';
-import { activeDevices, claimDaysMax, copiesForSafety, copiesWanted } from '../../blobs/policy.ts';
-import type { ReleaseOutcome } from '../../blobs/releases.ts';
-import { deletedKeptMs, relayedBytesPerS } from '../../blobs/timing.ts';
+import { standardLayout } from '../../services/files/layout.ts';
+import { activeDevices, claimDaysMax, copiesForSafety, copiesWanted } from '../../services/files/policy.ts';
+import type { ReleaseOutcome } from '../../services/files/releases.ts';
+import { deletedKeptMs, relayedBytesPerS } from '../../services/files/timing.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { CopyRecord } from '../../storage/file-store.ts';
 import { isWhole } from '../../storage/whole-copy.ts';

@@ -1,5 +1,5 @@
 /** Adding, fetching and cancelling a file. This loads with the engine. */
-import type { StoreOutcome } from '../../blobs/copies.ts';
+import type { StoreOutcome } from '../../services/files/copies.ts';
 import type { UpdateResult } from '../../storage/file-store.ts';
 import { isWhole } from '../../storage/whole-copy.ts';
 import { SpaceClosed } from '../edits.ts';

@@ -7,7 +7,7 @@ import type { Link } from '../../replica/peers/peers.ts';
 import type { StoreTransaction } from '../../storage/store.ts';
 import { signedMessage, type Batch } from '../../sync/batch.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
-import type { PromisedHistory } from './guest/promised-history.ts';
+import type { PromisedHistory } from './joiner/unverified-history.ts';
 import type { StoredLog } from './stored-log.ts';
 import { joinChanges } from './join-changes.ts';
 import { TransientFailure } from '../runtime/failures.ts';

@@ -6,7 +6,7 @@ import { Repair } from '../../app/merge/text/weave.ts';
 import { heldBatches } from '../../replica/log/concurrent-batches.ts';
 import { VirtualDevice } from '../../sim/year/device.ts';
 import { copyLog } from '../backup/copy-log.ts';
-import { feedBatches } from '../backup/take-backup.ts';
+import { feedBatches } from '../backup/ingest-backup.ts';
 import { reopen, Scene } from './scene.testing.ts';
 
 const origins = ['an erasure', 'a checkpoint', 'a checkpoint without its history', 'a backup'] as const;

@@ -9,12 +9,12 @@ import { openWithHistory, type openReplica } from '../../replica/open-replica.ts
 import type { Replica } from '../../replica/replica.ts';
 import type { PackReader, Snapshot, StoredSpace, StoreTransaction } from '../../storage/store.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { signaturesKeyOf } from '../../sync/packs/key.ts';
 import { decodePack } from '../../sync/packs/pack.ts';
 import type { Platform } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
-import { PromisedHistory } from './guest/promised-history.ts';
+import { PromisedHistory } from './joiner/unverified-history.ts';
 import { LongHistory } from './long-history.ts';
 import { readPack } from './stored-log.ts';
 

@@ -1,9 +1,9 @@
 /** Which server has the space's mailboxes, and what it has said about itself. It outlives keys. */
 import { RoundTripEstimate } from '../../base/deadlines.ts';
-import { HostClient } from '../../mailbox/host-client.ts';
-import type { Request } from '../../mailbox/messages.ts';
-import type { MailboxFailure, Reply } from '../../mailbox/ports.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { HostClient } from '../../services/mailbox/host-client.ts';
+import type { Request } from '../../services/mailbox/messages.ts';
+import type { MailboxFailure, Reply } from '../../services/mailbox/ports.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { MailboxNotes } from './notes.ts';
 import { run, type MailboxAdapter } from './ports.ts';

@@ -1,4 +1,4 @@
-import type { GuestEndings } from '../../guests/members/endings.ts';
+import type { GuestEndings } from '../../services/guest-links/endings.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Jobs } from '../runtime/jobs.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';

@@ -1,14 +1,14 @@
 /**
- * The rounds with the mailbox of one key. `src/mailbox/exchange.ts` decides which parts move. A round ends at its next
+ * The rounds with the mailbox of one key. `src/services/mailbox/exchange.ts` decides which parts move. A round ends at its next
  * request once the key is replaced, so nothing that it has learned is ever applied to another key's mailbox.
  */
 import { errorMessage } from '../../base/errors.ts';
-import type { Announcement } from '../../mailbox/announcements.ts';
-import { Exchange } from '../../mailbox/exchange.ts';
-import { mailboxKeysOf, type MailboxKeys } from '../../mailbox/keys.ts';
-import type { MailboxFailure, MailboxPorts, Steps } from '../../mailbox/ports.ts';
+import type { Announcement } from '../../services/mailbox/announcements.ts';
+import { Exchange } from '../../services/mailbox/exchange.ts';
+import { mailboxKeysOf, type MailboxKeys } from '../../services/mailbox/keys.ts';
+import type { MailboxFailure, MailboxPorts, Steps } from '../../services/mailbox/ports.ts';
 import type { SignatureSource } from '../../replica/history/history.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { until, within } from '../until.ts';
 import type { MailboxContext } from './context.ts';
 import { switchedOffAt } from './entry.ts';

@@ -5,12 +5,12 @@
  *     leave the lock ─▶ fill the new mailbox ─▶ move the codes' pointers ─▶ withdraw from the earlier ones
  */
 import { equalBytes } from '../../base/bytes.ts';
-import { Exchange } from '../../mailbox/exchange.ts';
-import { Handover, type HandoverPorts, type Withdrawal } from '../../mailbox/handover.ts';
-import { mailboxKeysOf, type MailboxKeys } from '../../mailbox/keys.ts';
-import type { MailboxFailure } from '../../mailbox/ports.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import type { Lock } from '../../sync/locks/records.ts';
+import { Exchange } from '../../services/mailbox/exchange.ts';
+import { Handover, type HandoverPorts, type Withdrawal } from '../../services/mailbox/handover.ts';
+import { mailboxKeysOf, type MailboxKeys } from '../../services/mailbox/keys.ts';
+import type { MailboxFailure } from '../../services/mailbox/ports.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import type { Lock } from '../../sync/access/records.ts';
 import type { MailboxContext } from './context.ts';
 import { run } from './ports.ts';
 

@@ -4,13 +4,13 @@
  * only a writer's upload counts. Transfers run beside the exchange of changes, and never delay it.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
-import type { StoreOutcome } from '../../blobs/copies.ts';
-import { standardLayout } from '../../blobs/layout.ts';
+import type { StoreOutcome } from '../../services/files/copies.ts';
+import { standardLayout } from '../../services/files/layout.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
-import { FileParts } from '../../mailbox/file-parts.ts';
-import type { MailboxKeys } from '../../mailbox/keys.ts';
-import { isFull } from '../../mailbox/parts.ts';
-import type { MailboxFailure, MailboxPorts } from '../../mailbox/ports.ts';
+import { FileParts } from '../../services/mailbox/file-parts.ts';
+import type { MailboxKeys } from '../../services/mailbox/keys.ts';
+import { isFull } from '../../services/mailbox/parts.ts';
+import type { MailboxFailure, MailboxPorts } from '../../services/mailbox/ports.ts';
 import { hasPiece, type FileId } from '../../storage/file-store.ts';
 import { isWhole } from '../../storage/whole-copy.ts';
 import type { ValuesSession } from '../documents.ts';

@@ -1,5 +1,5 @@
 /** A space's mailbox, as screens and programs see it. The manual is docs/library.md. */
-import type { MailboxFailure } from '../../mailbox/ports.ts';
+import type { MailboxFailure } from '../../services/mailbox/ports.ts';
 
 export type { MailboxFailure };
 

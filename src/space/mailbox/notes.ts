@@ -2,10 +2,10 @@
  * What a device stores about a space's mailboxes: its upload keys, and what the parts that it has read
  * hold. Without the notes it fetches everything again, and its earlier parts can no longer be merged.
  */
-import type { Summary } from '../../mailbox/listing.ts';
-import type { UploadKey } from '../../mailbox/ports.ts';
+import type { Summary } from '../../services/mailbox/listing.ts';
+import type { UploadKey } from '../../services/mailbox/ports.ts';
 import { ignoreExpected } from '../runtime/failures.ts';
-import type { EarlierMailbox } from '../../mailbox/handover.ts';
+import type { EarlierMailbox } from '../../services/mailbox/handover.ts';
 
 /** One text, which all tabs of the device share. */
 interface NotesStore {

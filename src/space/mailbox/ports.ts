@@ -1,8 +1,8 @@
-/** The ports of src/mailbox on a running space. */
-import type { Request } from '../../mailbox/messages.ts';
-import type { MailboxPorts, Reply, Steps } from '../../mailbox/ports.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { feedBatches } from '../backup/take-backup.ts';
+/** The ports of src/services/mailbox on a running space. */
+import type { Request } from '../../services/mailbox/messages.ts';
+import type { MailboxPorts, Reply, Steps } from '../../services/mailbox/ports.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { feedBatches } from '../backup/ingest-backup.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
 import type { NotesAdapter } from './notes.ts';

@@ -1,5 +1,5 @@
 /** Decides when the mailbox of one key is fetched from and uploaded to. docs/keeping-safe.md has the table. */
-import type { Announcement } from '../../mailbox/announcements.ts';
+import type { Announcement } from '../../services/mailbox/announcements.ts';
 import { TransientFailure } from '../runtime/failures.ts';
 import { RecurringJob } from '../runtime/jobs.ts';
 import type { MailboxContext } from './context.ts';

@@ -1,7 +1,7 @@
 /** Whether the space uses a mailbox, and whether this device may upload to it (MAIL12). It outlives keys. */
 import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { mailboxEntryOf, writeMailboxEntry } from './entry.ts';
 

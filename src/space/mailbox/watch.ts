@@ -5,7 +5,7 @@ import {
   encodeWatch,
   watchingText,
   type Announcement,
-} from '../../mailbox/announcements.ts';
+} from '../../services/mailbox/announcements.ts';
 import { TransientFailure } from '../runtime/failures.ts';
 import { Jobs } from '../runtime/jobs.ts';
 import type { Platform } from '../runtime/platform.ts';

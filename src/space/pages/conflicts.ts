@@ -11,7 +11,7 @@ import type { Text } from '../../crdt/text/text.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 
 export interface ConflictSession {
   readonly catalogue: { readonly document: Document };

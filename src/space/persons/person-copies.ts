@@ -6,9 +6,9 @@
 import { fromHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';
 import type { Value } from '../../crdt/value.ts';
-import { decodePersonRecord } from '../../replica/group/person-records.ts';
-import { personRecordsMax, Persons, type Readable } from '../../replica/group/persons.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { decodePersonRecord } from '../../replica/raft-group/person-records.ts';
+import { personRecordsMax, Persons, type Readable } from '../../replica/raft-group/persons.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { checked } from './signatures.ts';
 import type { ValuesSession } from '../documents.ts';
 

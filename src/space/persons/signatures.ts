@@ -1,8 +1,8 @@
 /** Checks the signatures of statements about persons, which are read by synchronous code. */
 import { toHex } from '../../base/bytes.ts';
 import { verifyEd25519 } from '../../net/webrtc/ed25519.ts';
-import type { Signed } from '../../replica/group/person-records.ts';
-import type { Readable } from '../../replica/group/persons.ts';
+import type { Signed } from '../../replica/raft-group/person-records.ts';
+import type { Readable } from '../../replica/raft-group/persons.ts';
 import type { Platform } from '../runtime/platform.ts';
 
 export const verifierOf =

@@ -9,7 +9,7 @@ import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import { nobodyThere, type Reach } from '../../storage/failpoints.ts';
 import type { WebDeviceKeys } from '../web/device.ts';
 import { createDurably, unlessMissing, writeDurably } from './durable-files.ts';
-import { parseSealedJson, sealJson } from './sealed-json.ts';
+import { parseSealedJson, sealJson } from './checksummed-json.ts';
 
 /** The content of `device.json` is invalid. The file is left as it is. */
 export class DeviceUnreadable extends Error {

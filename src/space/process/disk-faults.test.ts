@@ -4,8 +4,8 @@ import { VaultFolder, type VaultState } from '../../../headless/vault-folder.ts'
 import { hashing, MailboxFolder } from '../../../signaling-server/mailboxes/folder.ts';
 import { toHex } from '../../base/bytes.ts';
 import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
-import { MemberDisk } from '../../cluster/disk/member-disk.ts';
-import { partIdOf } from '../../mailbox/messages.ts';
+import { MemberDisk } from '../../toolkit/cluster/disk/member-disk.ts';
+import { partIdOf } from '../../services/mailbox/messages.ts';
 import { openDevice } from './device.ts';
 import { diskFaultSuite } from './disk-fault-suite.ts';
 import { FolderFileStore } from './folder-file-store.ts';
@@ -49,7 +49,7 @@ diskFaultSuite('a cluster member', 'refuses', async folder => {
   };
 });
 
-// Their pieces are checked above the store, against the manifest's hashes (src/blobs).
+// Their pieces are checked above the store, against the manifest's hashes (src/services/files).
 diskFaultSuite('the records of attached files', 'drops', async folder => {
   const store = await FolderFileStore.open(folder);
   return {

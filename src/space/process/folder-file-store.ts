@@ -8,11 +8,11 @@ import { mkdir, open, readdir, readFile, rm, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { isBatchId as isHash } from '../../base/ids.ts';
-import { standardLayout } from '../../blobs/layout.ts';
+import { standardLayout } from '../../services/files/layout.ts';
 import { applyChange } from '../../storage/file-store.ts';
 import type { CopyChange, CopyRecord, FileId, FileStore, UpdateResult } from '../../storage/file-store.ts';
 import { keepFile } from './device.ts';
-import { parseSealedJson, sealJson } from './sealed-json.ts';
+import { parseSealedJson, sealJson } from './checksummed-json.ts';
 
 /** The log is on the same disk. */
 const reserveBytes = 200 * 1024 * 1024;

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import type { SpaceId } from '../../base/ids.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { keepFile } from './device.ts';
-import { parseSealedJson, sealJson } from './sealed-json.ts';
+import { parseSealedJson, sealJson } from './checksummed-json.ts';
 
 /** The file is left as it is: without it the device would go back into a room that it has left. */
 export class KeyringUnreadable extends Error {

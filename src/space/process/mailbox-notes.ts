@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { SpaceId } from '../../base/ids.ts';
 import { keepFile } from './device.ts';
 import { unlessMissing } from './durable-files.ts';
-import { isDamagedJson, sealJson } from './sealed-json.ts';
+import { isDamagedJson, sealJson } from './checksummed-json.ts';
 
 /** Call one method at a time. */
 export function mailboxNotesIn(dataDir: string, spaceId: SpaceId) {

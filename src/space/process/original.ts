@@ -14,8 +14,8 @@
 import { open, readFile, rm, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { nonceBytes } from '../../replica/group/charter.ts';
-import { renewSeat } from '../../replica/group/rows.ts';
+import { nonceBytes } from '../../replica/raft-group/epoch-record.ts';
+import { renewSeat } from '../../replica/raft-group/rows.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import type { LevelStore } from './level-store.ts';
 

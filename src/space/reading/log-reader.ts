@@ -10,7 +10,7 @@ import { longLogBatches } from '../../replica/history/history.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import { type Batch, decodeBatch } from '../../sync/batch.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { span } from '../../sync/numbers.ts';
 import { countersOf } from '../../sync/spot.ts';
 import { type Watched, until } from '../until.ts';

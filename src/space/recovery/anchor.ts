@@ -3,16 +3,16 @@
  *
  *     code ──mine──▶ laptop ──mine──▶ phone ──anchor──▶ space, root, founder
  */
-import { bytesIn } from '../../sync/locks/keyring.ts';
-import type { Ciphers } from '../../sync/locks/lock-keys.ts';
-import type { PublicKey } from '../../sync/locks/records.ts';
+import { bytesIn } from '../../sync/access/keyring.ts';
+import type { Ciphers } from '../../sync/access/key-rotation.ts';
+import type { PublicKey } from '../../sync/access/records.ts';
 import {
   type SignedStatement,
   type Signer,
   signStatement,
   stringsIn,
   verifyStatement,
-} from '../locks/statements.ts';
+} from '../access/statements.ts';
 import { type RecoveryKey, codeIdOf, isKey, isRecoveryKey } from './code.ts';
 
 /** Of the statements that belong to no space. */

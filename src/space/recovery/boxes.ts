@@ -3,7 +3,7 @@
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
 import { mailboxPartsMax } from '../../base/limits.ts';
-import { mailboxKeysOf, ownedTokenOf } from '../../mailbox/keys.ts';
+import { mailboxKeysOf, ownedTokenOf } from '../../services/mailbox/keys.ts';
 import {
   type Request,
   type Fetch,
@@ -12,13 +12,13 @@ import {
   encodeRequest,
   partIdOf,
   signedPut,
-} from '../../mailbox/messages.ts';
-import { failureOf } from '../../mailbox/parts.ts';
-import type { Reply, Later, MailboxFailure } from '../../mailbox/ports.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import type { Ciphers } from '../../sync/locks/lock-keys.ts';
+} from '../../services/mailbox/messages.ts';
+import { failureOf } from '../../services/mailbox/parts.ts';
+import type { Reply, Later, MailboxFailure } from '../../services/mailbox/ports.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import type { Ciphers } from '../../sync/access/key-rotation.ts';
 import { type RecoveryKey, placeOf } from './code.ts';
-import { type Sealing, sealBox } from './sealed-box.ts';
+import { type Sealing, sealBox } from './encrypted-box.ts';
 
 export type Send = (request: Request) => Later<Reply>;
 

@@ -2,8 +2,8 @@
 import { concatBytes, equalBytes, fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
 import { isWeakKey, isWeakSealingKey } from '../../base/weak-keys.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import type { Ciphers } from '../../sync/locks/lock-keys.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import type { Ciphers } from '../../sync/access/key-rotation.ts';
 import type { Device } from '../runtime/platform.ts';
 
 export const codeBytes = 16;

@@ -11,20 +11,20 @@ import {
   messageOf,
   type Statement,
   statementIdOf,
-} from '../../replica/group/person-records.ts';
-import { idsOf, rootOf } from '../../sync/locks/access.ts';
-import type { PublicKey } from '../../sync/locks/records.ts';
-import type { AccessContext } from '../locks/admins.ts';
-import { deviceOf } from '../locks/lock-state.ts';
-import type { Locks } from '../locks/locks.ts';
-import type { AccessParts } from '../locks/removal.ts';
-import { type SignedStatement, parseStatement } from '../locks/statements.ts';
+} from '../../replica/raft-group/person-records.ts';
+import { idsOf, rootOf } from '../../sync/access/access.ts';
+import type { PublicKey } from '../../sync/access/records.ts';
+import type { AccessContext } from '../access/admins.ts';
+import { deviceOf } from '../access/access-state.ts';
+import type { Locks } from '../access/api.ts';
+import type { AccessParts } from '../access/removal.ts';
+import { type SignedStatement, parseStatement } from '../access/statements.ts';
 import { type Anchor, type OwnCode, isChained, readAnchor, signMine } from './anchor.ts';
 import { listingOf } from './boxes.ts';
 import { isKey, isRecoveryKey, type RecoveryCode, type RecoveryKey, codeIdOf, placeOf } from './code.ts';
 import { proofOf, spaceNameOf } from './pointer.ts';
 import { writeSamePerson, fieldsOf } from './same-person.ts';
-import { sealBox, type Sealing } from './sealed-box.ts';
+import { sealBox, type Sealing } from './encrypted-box.ts';
 
 /** In the catalogue: registrations by `code/device`, pointers by code, and the set of ended codes. */
 const [registrationsMap, pointersMap, endedSet] = ['recovery', 'recoveryPointers', 'recoveryEnded'];

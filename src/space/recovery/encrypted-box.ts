@@ -1,6 +1,6 @@
 /** JSON that only the holder of an X25519 key can read: an ephemeral public key, then AES-GCM. It names no sender. */
 import { concatBytes, utf8 } from '../../base/bytes.ts';
-import type { Ciphers } from '../../sync/locks/lock-keys.ts';
+import type { Ciphers } from '../../sync/access/key-rotation.ts';
 import type { MailboxAdapter } from '../mailbox/ports.ts';
 import type { Device, System } from '../runtime/platform.ts';
 

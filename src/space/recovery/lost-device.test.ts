@@ -2,21 +2,21 @@
 import { expect, test } from 'vitest';
 import { fromHex } from '../../base/bytes.ts';
 import { encodeLinkFragment } from '../../base/space-keys.ts';
-import { mailboxKeysOf, mailboxNameOf } from '../../mailbox/keys.ts';
-import type { Put } from '../../mailbox/messages.ts';
+import { mailboxKeysOf, mailboxNameOf } from '../../services/mailbox/keys.ts';
+import type { Put } from '../../services/mailbox/messages.ts';
 import { ciphers } from '../../sim/year/device.ts';
 import { MemoryBlob } from '../../sim/year/file-store.ts';
 import { Browser } from '../../sim/year/people/browser.ts';
 import type { VirtualWorld } from '../../sim/year/world.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { bytesIn } from '../../sync/locks/keyring.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { bytesIn } from '../../sync/access/keyring.ts';
 import { invitationOf } from '../link.ts';
-import { codesAtStake, pairingsOf } from '../locks/removal.ts';
+import { codesAtStake, pairingsOf } from '../access/removal.ts';
 import { indexTokenOf, putOf } from './boxes.ts';
 import { fingerprintOf, formatCode, newCodeSecret, parseCode, recoveryCodeOf } from './code.ts';
 import { lossStateOf } from './lost-device.ts';
 import { openPointer } from './pointer.ts';
-import { openBox, sealBox } from './sealed-box.ts';
+import { openBox, sealBox } from './encrypted-box.ts';
 import { clubOn, found, locksOn, paired, recovered, reported, story, visit } from './stories.testing.ts';
 
 const rest = { tags: 'rest' };

@@ -1,10 +1,10 @@
 /** "I lost a device": takes it out of one of the person's spaces, and says how far that has come (LOCK40). */
 import { toHex } from '../../base/bytes.ts';
-import type { PublicKey } from '../../sync/locks/records.ts';
-import { deviceOf } from '../locks/lock-state.ts';
-import type { LockRefusal } from '../locks/locks.ts';
-import { codesAtStake, pairingsOf } from '../locks/removal.ts';
-import type { SpaceLocks } from '../locks/space-locks.ts';
+import type { PublicKey } from '../../sync/access/records.ts';
+import { deviceOf } from '../access/access-state.ts';
+import type { LockRefusal } from '../access/api.ts';
+import { codesAtStake, pairingsOf } from '../access/removal.ts';
+import type { SpaceLocks } from '../access/space-access.ts';
 import type { MailboxStatus } from '../mailbox/mailbox.ts';
 import { isLockUnsent } from '../mailbox/promises.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';

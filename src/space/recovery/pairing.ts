@@ -14,15 +14,15 @@ import { equalBytes, fromHex, toHex } from '../../base/bytes.ts';
 import { isId, type SpaceId } from '../../base/ids.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import { isWeakKey, isWeakSealingKey } from '../../base/weak-keys.ts';
-import { messageOf, type Statement } from '../../replica/group/person-records.ts';
-import { deviceOf } from '../locks/lock-state.ts';
-import { dismissReports } from '../locks/removal.ts';
+import { messageOf, type Statement } from '../../replica/raft-group/person-records.ts';
+import { deviceOf } from '../access/access-state.ts';
+import { dismissReports } from '../access/removal.ts';
 import type { Device } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { isKey } from './code.ts';
 import type { Rendezvous } from './recover.ts';
 import { writeSamePerson } from './same-person.ts';
-import { openBox, sealBox } from './sealed-box.ts';
+import { openBox, sealBox } from './encrypted-box.ts';
 
 /** A message must fit into one signal. */
 export const pairedSpacesMax = 64;

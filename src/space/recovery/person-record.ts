@@ -6,10 +6,10 @@
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { type SpaceId, isId } from '../../base/ids.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import type { PublicKey } from '../../sync/locks/records.ts';
-import { type DeviceKind, readKind } from '../locks/device-kind.ts';
-import { type SignedStatement, stringsIn } from '../locks/statements.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import type { PublicKey } from '../../sync/access/records.ts';
+import { type DeviceKind, readKind } from '../access/device-kind.ts';
+import { type SignedStatement, stringsIn } from '../access/statements.ts';
 import type { OwnCode } from './anchor.ts';
 import { type CodeVersion, type RecoveryKey, codeIdOf, isKey, isRecoveryKey, isSealingKey } from './code.ts';
 

@@ -6,13 +6,13 @@
 import { fromHex, toBase64Url, toHex, utf8 } from '../../base/bytes.ts';
 import { catalogueIdOf, firstPageIdOf } from '../../base/ids.ts';
 import type { Value } from '../../crdt/value.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { bytesIn } from '../../sync/locks/keyring.ts';
-import type { PublicKey } from '../../sync/locks/records.ts';
-import { ownKind } from '../locks/device-kind.ts';
-import { deviceOf } from '../locks/lock-state.ts';
-import type { SpaceLocks } from '../locks/space-locks.ts';
-import { signStatement, verifyStatement } from '../locks/statements.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { bytesIn } from '../../sync/access/keyring.ts';
+import type { PublicKey } from '../../sync/access/records.ts';
+import { ownKind } from '../access/device-kind.ts';
+import { deviceOf } from '../access/access-state.ts';
+import type { SpaceLocks } from '../access/space-access.ts';
+import { signStatement, verifyStatement } from '../access/statements.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { personScope } from './anchor.ts';
@@ -20,7 +20,7 @@ import { despiteLocks, putOf, readBoxes, tokenOf, visitOf } from './boxes.ts';
 import { type RecoveryKey, codeIdOf, isKey, isSealingKey } from './code.ts';
 import type { Person } from './person.ts';
 import { fieldsOf, personsIn } from './same-person.ts';
-import { openBox, sealBox } from './sealed-box.ts';
+import { openBox, sealBox } from './encrypted-box.ts';
 
 /** In the catalogue, by `recipient/sender`: a digest of the record, and the sealed copy. */
 const copiesMap = 'personRecords';

@@ -1,9 +1,9 @@
 /** This device's copy of its person's record, and the changes that it signs (LOCK32, LOCK33). */
 import { toHex } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
-import type { PublicKey } from '../../sync/locks/records.ts';
-import { type DeviceKind, ownKind } from '../locks/device-kind.ts';
-import { parseStatement, signStatement, stringsIn, verifyStatement } from '../locks/statements.ts';
+import type { PublicKey } from '../../sync/access/records.ts';
+import { type DeviceKind, ownKind } from '../access/device-kind.ts';
+import { parseStatement, signStatement, stringsIn, verifyStatement } from '../access/statements.ts';
 import type { Platform, Device } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { type OwnCode, personScope, signMine } from './anchor.ts';

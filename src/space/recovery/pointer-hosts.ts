@@ -1,13 +1,13 @@
 /** Keeps the pointers of a space's recovery codes where an empty device finds them: on the server, and in their rooms (LOCK31). */
 import { fromHex } from '../../base/bytes.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
-import { mailboxKeysOf } from '../../mailbox/keys.ts';
-import { decodeRequest, partIdOf } from '../../mailbox/messages.ts';
-import { failureOf, putBytes } from '../../mailbox/parts.ts';
-import type { MailboxFailure, MailboxPorts } from '../../mailbox/ports.ts';
-import { bytesIn } from '../../sync/locks/keyring.ts';
-import type { AccessContext } from '../locks/admins.ts';
-import type { EnterOldRoom } from '../locks/old-rooms.ts';
+import { mailboxKeysOf } from '../../services/mailbox/keys.ts';
+import { decodeRequest, partIdOf } from '../../services/mailbox/messages.ts';
+import { failureOf, putBytes } from '../../services/mailbox/parts.ts';
+import type { MailboxFailure, MailboxPorts } from '../../services/mailbox/ports.ts';
+import { bytesIn } from '../../sync/access/keyring.ts';
+import type { AccessContext } from '../access/admins.ts';
+import type { EnterOldRoom } from '../access/old-rooms.ts';
 import { run } from '../mailbox/ports.ts';
 import type { Anchor } from './anchor.ts';
 import { despiteLocks, visitOf } from './boxes.ts';

@@ -3,7 +3,7 @@
 import { type SpaceId, firstPageIdOf } from '../../base/ids.ts';
 import { olderKeysMax } from '../../base/limits.ts';
 import { decodeLinkFragment } from '../../base/space-keys.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import {
   type LockChain,
   adminsIn,
@@ -11,17 +11,17 @@ import {
   generationUnder,
   rootOf,
   upTo,
-} from '../../sync/locks/access.ts';
-import { bytesIn } from '../../sync/locks/keyring.ts';
-import { type Ciphers, isKeyOf, rootIn } from '../../sync/locks/lock-keys.ts';
-import { isSigned, type Lock, decodeRecord } from '../../sync/locks/records.ts';
-import type { Admins } from '../locks/admins.ts';
-import { deviceOf } from '../locks/lock-state.ts';
-import { spaceIdOf } from '../locks/opening.ts';
-import { stringsIn, verifyStatement } from '../locks/statements.ts';
+} from '../../sync/access/access.ts';
+import { bytesIn } from '../../sync/access/keyring.ts';
+import { type Ciphers, isKeyOf, rootIn } from '../../sync/access/key-rotation.ts';
+import { isSigned, type Lock, decodeRecord } from '../../sync/access/records.ts';
+import type { Admins } from '../access/admins.ts';
+import { deviceOf } from '../access/access-state.ts';
+import { spaceIdOf } from '../access/opening.ts';
+import { stringsIn, verifyStatement } from '../access/statements.ts';
 import { type Anchor, readAnchor } from './anchor.ts';
 import { type RecoveryCode, codeIdOf } from './code.ts';
-import { type Sealing, openBox } from './sealed-box.ts';
+import { type Sealing, openBox } from './encrypted-box.ts';
 
 export interface Pointer {
   readonly spaceId: SpaceId;

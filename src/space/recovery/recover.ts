@@ -2,10 +2,10 @@
 import { fromHex } from '../../base/bytes.ts';
 import { type SpaceId, catalogueIdOf, isId } from '../../base/ids.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
-import type { MailboxFailure } from '../../mailbox/ports.ts';
+import type { MailboxFailure } from '../../services/mailbox/ports.ts';
 import type { Servers } from '../../net/webrtc/old-room.ts';
-import { bytesIn } from '../../sync/locks/keyring.ts';
-import type { EnterOldRoom } from '../locks/old-rooms.ts';
+import { bytesIn } from '../../sync/access/keyring.ts';
+import type { EnterOldRoom } from '../access/old-rooms.ts';
 import type { MailboxAdapter } from '../mailbox/ports.ts';
 import type { System } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
@@ -13,11 +13,11 @@ import { until } from '../until.ts';
 import { type Send, indexTokenOf, readBoxes, tokenOf } from './boxes.ts';
 import { type RecoveryCode, placeOf } from './code.ts';
 import type { Registration } from './codes.ts';
-import { pointerWanted } from './places.ts';
+import { pointerWanted } from './pointer-hosts.ts';
 import { type Pointer, openPointer } from './pointer.ts';
-import { openBox, sealBox, type Sealing } from './sealed-box.ts';
+import { openBox, sealBox, type Sealing } from './encrypted-box.ts';
 import type { Replica } from '../../replica/replica.ts';
-import { entryOf, liveLinks } from '../../guests/members/links.ts';
+import { entryOf, liveLinks } from '../../services/guest-links/links.ts';
 
 /** What a device needs before it has the space. */
 export interface Rendezvous

@@ -1,7 +1,7 @@
 /** Admins, added devices and recovery codes, on whole runtimes in virtual time. */
 import { expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
-import { newLock } from '../../replica/locks/new-lock.ts';
+import { newLock } from '../../replica/access/new-access-list.ts';
 import { ciphers } from '../../sim/year/device.ts';
 import { Member } from '../../sim/year/member.ts';
 import { claim, linkBy, pairedDevice } from '../../sim/year/newcomers.ts';

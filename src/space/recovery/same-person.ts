@@ -1,6 +1,6 @@
 import { toHex } from '../../base/bytes.ts';
 import type { Value } from '../../crdt/value.ts';
-import { personKeyOf } from '../../replica/group/person-keys.ts';
+import { personKeyOf } from '../../replica/raft-group/person-keys.ts';
 import {
   encodePersonRecord,
   messageOf,
@@ -8,12 +8,12 @@ import {
   type PersonRecord,
   codeIn,
   decodePersonRecord,
-} from '../../replica/group/person-records.ts';
-import { Persons, personRecordsMax } from '../../replica/group/persons.ts';
-import type { PublicKey } from '../../sync/locks/records.ts';
-import type { Admins } from '../locks/admins.ts';
-import { deviceOf } from '../locks/lock-state.ts';
-import type { AccessParts } from '../locks/removal.ts';
+} from '../../replica/raft-group/person-records.ts';
+import { Persons, personRecordsMax } from '../../replica/raft-group/persons.ts';
+import type { PublicKey } from '../../sync/access/records.ts';
+import type { Admins } from '../access/admins.ts';
+import { deviceOf } from '../access/access-state.ts';
+import type { AccessParts } from '../access/removal.ts';
 
 /** Writes a statement that has both its signatures into the catalogue (AGREE22). */
 export function writeSamePerson({ context, catalogueId }: Admins, record: PersonRecord): void {

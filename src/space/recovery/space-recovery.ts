@@ -1,10 +1,10 @@
 /** Brings back one space, from the best of the pointers that are found for it (LOCK34). */
 import { toBase64Url } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
-import { type Root, rootOf } from '../../sync/locks/access.ts';
-import type { Lock } from '../../sync/locks/records.ts';
+import { type Root, rootOf } from '../../sync/access/access.ts';
+import type { Lock } from '../../sync/access/records.ts';
 import { invitationOf } from '../link.ts';
-import { deviceOf } from '../locks/lock-state.ts';
+import { deviceOf } from '../access/access-state.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
 import type { RecoveryCode } from './code.ts';

@@ -1,7 +1,7 @@
 /** A tablet lies at home while its owner recovers on a new device and reports the first one. */
 import { expect, test, vi } from 'vitest';
 import { Browser } from '../../sim/year/people/browser.ts';
-import { signStatement } from '../locks/statements.ts';
+import { signStatement } from '../access/statements.ts';
 import { personScope } from './anchor.ts';
 import { lossStateOf } from './lost-device.ts';
 import { clubOn, found, paired, recovered, reported, story, visit } from './stories.testing.ts';

@@ -1,4 +1,4 @@
-/** Takes a lock from a frozen tab, which would otherwise keep it for days (AGREE35 in src/replica/group/SPEC.md). */
+/** Takes a lock from a frozen tab, which would otherwise keep it for days (AGREE35 in src/replica/raft-group/SPEC.md). */
 import { RecurringJob, Jobs, type JobSystem } from './jobs.ts';
 import type { TabLock, TabLocks } from './tab-locks.ts';
 

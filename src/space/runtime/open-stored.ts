@@ -6,9 +6,9 @@ import { checkpointVersion, unverifiedKey } from '../../replica/history/history.
 import { openReplica } from '../../replica/open-replica.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { isEmpty, type StoredSpace, type StoreTransaction } from '../../storage/store.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { HistoryEngine } from '../history/open.ts';
-import type { SpaceCredentials } from '../locks/opening.ts';
+import type { SpaceCredentials } from '../access/opening.ts';
 import type { InitialState, LocksChunk, OpenedPlatform, Platform } from './platform.ts';
 import type { RuntimeOptions } from './space-runtime.ts';
 import { ignoreExpected, isExpected, JobFailure } from './failures.ts';

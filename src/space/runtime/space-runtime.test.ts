@@ -1,8 +1,8 @@
-/** The runtime and its services in virtual time. e2e/lifecycle.spec.ts runs them on the real platforms. */
+/** The runtime and its services in virtual time. e2e/library/lifecycle.spec.ts runs them on the real platforms. */
 import { expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
 import { whenDelivered } from '../services/delivery.ts';
-import { GroupService } from '../services/group.ts';
+import { GroupService } from '../services/raft-group.ts';
 import { MailboxService } from '../services/mailbox.ts';
 import { NamesService } from '../services/names.ts';
 import { until } from '../until.ts';

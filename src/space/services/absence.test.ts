@@ -1,14 +1,14 @@
 /** Bookings, files, persons and locks among members who are never online together. */
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
-import { addBookable, addWish, readBookables } from '../../bookings/booking-sheet.ts';
-import { conflictsIn } from '../../bookings/conflicts.ts';
+import { addBookable, addWish, readBookables } from '../../services/bookings/booking-sheet.ts';
+import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import { MemoryBlob } from '../../sim/year/file-store.ts';
 import { Member } from '../../sim/year/member.ts';
 import type { VirtualWorld } from '../../sim/year/world.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { withdrawClaims } from '../files/withdraw-claims.ts';
-import { lateEditsOf } from '../locks/late-edits.ts';
+import { lateEditsOf } from '../access/late-edits.ts';
 import { LogReader } from '../reading/log-reader.ts';
 import { dayMs, inClub, keepOnly, visit } from './club.testing.ts';
 

@@ -4,9 +4,9 @@
  */
 import { encodeLinkFragment } from '../../base/space-keys.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
-import { founderBySecret } from '../locks/founder.ts';
-import type { Locks, LockState, NewLock } from '../locks/locks.ts';
-import type { SpaceLocks } from '../locks/space-locks.ts';
+import { founderBySecret } from '../access/founder.ts';
+import type { Locks, LockState, NewLock } from '../access/api.ts';
+import type { SpaceLocks } from '../access/space-access.ts';
 import type { HostEvent, LocksChunk } from '../runtime/platform.ts';
 import type { Service } from '../runtime/service.ts';
 import type { RuntimeOptions, SpaceRuntime } from '../runtime/space-runtime.ts';

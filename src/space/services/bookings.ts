@@ -1,14 +1,14 @@
 /** Submits the booking requests of all sheets to the group, also those of devices that are away. */
 import { fromHex } from '../../base/bytes.ts';
 import { catalogueIdOf, deviceIdOf, isId, type DocumentId } from '../../base/ids.ts';
-import type { Asker, Sheets } from '../../bookings/desk-ports.ts';
-import { isAmong, WishDesk } from '../../bookings/wish-desk.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import type { Asker, Sheets } from '../../services/bookings/submitter-ports.ts';
+import { isAmong, WishDesk } from '../../services/bookings/request-submitter.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
-import type { GroupService } from './group.ts';
-import { DecidedWishes } from '../../bookings/decided-wishes.ts';
-import { KnownDecisions } from '../../bookings/known-decisions.ts';
+import type { GroupService } from './raft-group.ts';
+import { DecidedWishes } from '../../services/bookings/decided-requests.ts';
+import { KnownDecisions } from '../../services/bookings/known-decisions.ts';
 
 export class BookingService implements Service {
   /** Undefined on a reader. */

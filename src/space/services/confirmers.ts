@@ -7,10 +7,10 @@ import {
   setChoice,
   type ConfirmerChoice,
   type Confirmers,
-} from '../../bookings/who-confirms.ts';
-import type { DecisionRecord } from '../../replica/group/decision-record.ts';
+} from '../../services/bookings/who-confirms.ts';
+import type { DecisionRecord } from '../../replica/raft-group/decision-record.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { ValuesSession } from '../documents.ts';
 import { mailboxEntryOf } from '../mailbox/entry.ts';
 import { PersonCopies } from '../persons/person-copies.ts';

@@ -1,10 +1,10 @@
 /**
  * Keeps the decision record up to date with the group's state, and stops a member whose epoch has ended
- * by that record (AGREE31 and AGREE33 in src/replica/group/SPEC.md).
+ * by that record (AGREE31 and AGREE33 in src/replica/raft-group/SPEC.md).
  */
-import { DecisionRecord } from '../../replica/group/decision-record.ts';
+import { DecisionRecord } from '../../replica/raft-group/decision-record.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { DeviceId } from '../../base/ids.ts';

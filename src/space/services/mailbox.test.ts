@@ -5,11 +5,11 @@ import { dayMs, inClub, keepOnly, visit } from './club.testing.ts';
 import { MemoryBlob } from '../../sim/year/file-store.ts';
 import { AssertionError } from '../../base/assert.ts';
 import { Rights } from '../../sim/year/rights.ts';
-import { Exchange } from '../../mailbox/exchange.ts';
+import { Exchange } from '../../services/mailbox/exchange.ts';
 import { toHex } from '../../base/bytes.ts';
-import { mailboxKeysOf } from '../../mailbox/keys.ts';
-import { sealLabel } from '../../mailbox/label.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { mailboxKeysOf } from '../../services/mailbox/keys.ts';
+import { sealLabel } from '../../services/mailbox/label.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { portsOf, run } from '../mailbox/ports.ts';
 
 test.each([0, 200])(

@@ -7,9 +7,9 @@
  */
 import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
-import { GuestEndings } from '../../guests/members/endings.ts';
-import type { Request } from '../../mailbox/messages.ts';
-import type { Reply } from '../../mailbox/ports.ts';
+import { GuestEndings } from '../../services/guest-links/endings.ts';
+import type { Request } from '../../services/mailbox/messages.ts';
+import type { Reply } from '../../services/mailbox/ports.ts';
 import { MailboxConnection, unreachable } from '../mailbox/connection.ts';
 import type { MailboxContext, MailboxOptions } from '../mailbox/context.ts';
 import { KeyExchange } from '../mailbox/key-exchange.ts';

@@ -3,7 +3,7 @@
  * thaws runs before it hears that its lock was stolen. See Kleppmann, "How to do distributed locking" (2016).
  */
 import type { Effect } from '../../replica/effects.ts';
-import type { GroupHost } from '../../replica/group/config.ts';
+import type { GroupHost } from '../../replica/raft-group/config.ts';
 import type { Jobs } from '../runtime/jobs.ts';
 import type { SharedDisk } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';

@@ -1,4 +1,4 @@
-/** Tabs of one browser in virtual time. `year` has the random stories, and e2e/frozen-tabs.spec.ts real tabs. */
+/** Tabs of one browser in virtual time. `year` has the random stories, and e2e/bookings/frozen-tabs.spec.ts real tabs. */
 import { expect, test } from 'vitest';
 import { VirtualDevice } from '../../sim/year/device.ts';
 import { Freezer } from '../../sim/year/tabs/freezer.ts';

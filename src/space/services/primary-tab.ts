@@ -5,7 +5,7 @@
  *     own seat ──▶ slot 0's lock, given or stolen ──▶ token raised ──▶ first seat ──▶ lock or token lost ──▶ own seat
  */
 import { equalBytes } from '../../base/bytes.ts';
-import { rowsOfSeat } from '../../replica/group/rows.ts';
+import { rowsOfSeat } from '../../replica/raft-group/rows.ts';
 import { TransientFailure } from '../runtime/failures.ts';
 import { aborted, acquire, type Holder } from '../runtime/frozen-tabs.ts';
 import { Jobs } from '../runtime/jobs.ts';
@@ -13,7 +13,7 @@ import type { Seat, SharedDisk } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { claimSlot, slotLockOf, type TabLock } from '../runtime/tab-locks.ts';
 import { until } from '../until.ts';
-import { SeatFence, stallMs } from './seat-fence.ts';
+import { SeatFence, stallMs } from './member-fence.ts';
 
 const theftGraceMs = stallMs + 500;
 /** A transaction of a few rows that takes longer is waiting for another tab's. */

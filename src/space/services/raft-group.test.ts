@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { transaction } from '../../consensus/machine/commands.ts';
 import { VirtualDevice } from '../../sim/year/device.ts';
 import { VirtualWorld } from '../../sim/year/world.ts';
-import { GroupService } from './group.ts';
+import { GroupService } from './raft-group.ts';
 
 test('[LOCK20] a member that is paused during a write decides nothing until it goes on', () => {
   const world = new VirtualWorld(1);

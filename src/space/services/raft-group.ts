@@ -1,7 +1,7 @@
 /** This replica's member of the space's Raft group. One client serves all seats and all keys. */
-import { GroupClient } from '../../replica/group/client.ts';
-import { groupTuningDefault, type GroupTuning } from '../../replica/group/config.ts';
-import { Group } from '../../replica/group/group.ts';
+import { GroupClient } from '../../replica/raft-group/client.ts';
+import { groupTuningDefault, type GroupTuning } from '../../replica/raft-group/config.ts';
+import { Group } from '../../replica/raft-group/raft-group.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
 import type { HostEvent, Seat } from '../runtime/platform.ts';
 import type { Service } from '../runtime/service.ts';
@@ -9,11 +9,11 @@ import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { ConfirmerService } from './confirmers.ts';
 import { DecisionService } from './decisions.ts';
 import { Jobs } from '../runtime/jobs.ts';
-import { SeatChooser, type TabInTheWay } from './first-seat.ts';
-import type { SeatFence } from './seat-fence.ts';
+import { SeatChooser, type TabInTheWay } from './primary-tab.ts';
+import type { SeatFence } from './member-fence.ts';
 
 declare global {
-  /** Tests wait less long for voters (e2e/group-tuning.ts). */
+  /** Tests wait less long for voters (e2e/bookings/group-tuning.ts). */
   var peerloomGroupTuning: ((tuning: GroupTuning) => GroupTuning) | undefined;
 }
 

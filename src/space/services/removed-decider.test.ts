@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { addWish, readBookings } from '../../bookings/booking-sheet.ts';
-import { conflictsIn } from '../../bookings/conflicts.ts';
+import { addWish, readBookings } from '../../services/bookings/booking-sheet.ts';
+import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import { goodLine } from '../../sim/year/device.ts';
 import { addGuestDocuments, shiftsId } from '../../sim/year/guests.ts';
 import type { Member } from '../../sim/year/member.ts';

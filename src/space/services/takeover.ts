@@ -1,13 +1,13 @@
 /**
  * Lets this device take over deciding, from its member's log or from the decision record. A person asks
  * for that, by a button or by removing the deciders from the space (AGREE32 and AGREE34 in
- * src/replica/group/SPEC.md).
+ * src/replica/raft-group/SPEC.md).
  */
-import type { RecoveryRefusal } from '../../replica/group/view.ts';
+import type { RecoveryRefusal } from '../../replica/raft-group/view.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { BookingService } from './bookings.ts';
-import type { GroupService } from './group.ts';
+import type { GroupService } from './raft-group.ts';
 
 /** How long a device listens first. Charters are sent every 2 s, and a renewal after a lock takes up to 8 s. */
 const listenMs = 10_000;

@@ -8,7 +8,7 @@ import { SpaceClosed } from '../edits.ts';
 import { ReadOnly } from '../read-only.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
-import { GroupService } from '../services/group.ts';
+import { GroupService } from '../services/raft-group.ts';
 import { within } from '../until.ts';
 import { StoreFailure } from './failure.ts';
 

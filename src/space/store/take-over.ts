@@ -1,5 +1,5 @@
 /** Begins the next epoch of the group on this device (AGREE9, AGREE10). */
-import type { RecoveryRefusal } from '../../replica/group/view.ts';
+import type { RecoveryRefusal } from '../../replica/raft-group/view.ts';
 import { failed, succeeded, type Cancel, type Done } from '../../replica/store/outcome.ts';
 import type { StoreConnection } from './connection.ts';
 

@@ -1,10 +1,10 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { SpaceId } from '../../base/ids.ts';
-import { Courier } from './courier.ts';
+import { Courier } from './commit-worker-client.ts';
 
 test('[ERASE12] a commit while the space is opening starts the Worker', async () => {
   const courier = new Courier(
-    () => new Worker(new URL('./courier.worker.ts', import.meta.url), { type: 'module' }),
+    () => new Worker(new URL('./commit.worker.ts', import.meta.url), { type: 'module' }),
   );
   onTestFinished(() => courier.close());
   const { privateKey } = await crypto.subtle.generateKey('Ed25519', false, ['sign', 'verify']);

@@ -1,5 +1,5 @@
 /**
- * The page's side of the courier (courier.worker.ts): the disk, the outbox lane and the beat of an
+ * The page's side of the courier (commit.worker.ts): the disk, the outbox lane and the beat of an
  * open space.
  */
 import type { SpaceId } from '../../base/ids.ts';
@@ -7,7 +7,7 @@ import type { LinkId } from '../../net/transport.ts';
 import type { OutboxCarrier } from '../../net/webrtc/mesh.ts';
 import type { Committed, Keep } from '../../replica/replica-driver.ts';
 import type { BatchKey, ScrubStep } from '../../storage/store.ts';
-import type { FromCourier, Signed, ToCourier } from './courier-messages.ts';
+import type { FromCourier, Signed, ToCourier } from './commit-messages.ts';
 
 /** How long after a Worker has failed the next one starts. */
 const restartAfterMs = 2000;
@@ -30,7 +30,7 @@ export class Courier implements OutboxCarrier {
   #isSlow = false;
   #keyReplaced: (() => void) | undefined;
 
-  /** `start` starts courier.worker.ts. */
+  /** `start` starts commit.worker.ts. */
   constructor(start: () => Worker) {
     this.#start = start;
   }

@@ -16,7 +16,7 @@ import { keyringReader } from '../../storage/indexeddb/keyring-reader.ts';
 import { CommitQueue } from '../../replica/disk/commit-queue.ts';
 import { fillIn, type Committed, type Keep } from '../../replica/replica-driver.ts';
 import type { CommitResult } from '../../storage/store.ts';
-import type { FromCourier, ToCourier } from './courier-messages.ts';
+import type { FromCourier, ToCourier } from './commit-messages.ts';
 
 const tickEveryMs = 250;
 

@@ -6,21 +6,21 @@ import { publicKeysOf } from '../../storage/indexeddb/device-keys.ts';
 import { MissingInBrowser } from '../../storage/indexeddb/missing-in-browser.ts';
 import { ProfileStore } from '../../storage/indexeddb/profile-store.ts';
 import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { newSecret } from '../new-secret.ts';
 import { OpenFailure } from '../open-failure.ts';
 import type { LazyAdapters } from '../runtime/platform.ts';
 import { SpaceRuntime, type RuntimeOptions } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
 import { webNetwork } from '../web/network.ts';
-import { Courier } from './courier.ts';
-import CourierWorker from './courier.worker.ts?worker&inline';
+import { Courier } from './commit-worker-client.ts';
+import CourierWorker from './commit.worker.ts?worker&inline';
 import { claimSlot, type Slot } from '../runtime/tab-locks.ts';
 import { openTabPlatform, readSpace, type TabStorage } from './tab-platform.ts';
 import { webLocks } from './web-locks.ts';
 
 const load: LazyAdapters = {
-  locks: () => import('../web/space-locks.ts'),
+  locks: () => import('../web/space-access.ts'),
   files: async spaceId => (await import('./tab-files.ts')).tabFileEngine(spaceId),
   mailbox: async spaceId => (await import('./tab-mailbox.ts')).tabMailbox(spaceId),
 };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { signEd25519, Ed25519Verifier } from '../../net/webrtc/ed25519.ts';
-import type { Signed } from './courier-messages.ts';
+import type { Signed } from './commit-messages.ts';
 import { Verifying } from './verifying.ts';
 
 /**

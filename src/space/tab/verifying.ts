@@ -4,8 +4,8 @@
  * history comes in. So if there are many, the courier asks, outside that thread.
  */
 import { Ed25519Verifier } from '../../net/webrtc/ed25519.ts';
-import type { Signed } from './courier-messages.ts';
-import type { Courier } from './courier.ts';
+import type { Signed } from './commit-messages.ts';
+import type { Courier } from './commit-worker-client.ts';
 
 /** Fewer than this are known sooner if we ask here. */
 const manyMin = 16;

@@ -2,7 +2,7 @@ import { sha512 } from '@noble/hashes/sha2.js';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { equalBytes } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
-import { decodeFileMessage } from '../../blobs/messages.ts';
+import { decodeFileMessage } from '../../services/files/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import { isFileMessage, type SendResult, type TransportEvent } from '../../net/transport.ts';
 import { Transient } from './transient.ts';

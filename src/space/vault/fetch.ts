@@ -1,8 +1,8 @@
 /** Lists and fetches a vault's files, as every device with its key can. */
 import type { ReplicaId } from '../../base/ids.ts';
-import type { Taken } from '../backup/take-backup.ts';
-import type { ListedFile } from '../../vault/messages.ts';
-import { chainsOf } from '../../vault/plan.ts';
+import type { Taken } from '../backup/ingest-backup.ts';
+import type { ListedFile } from '../../services/vault/messages.ts';
+import { chainsOf } from '../../services/vault/plan.ts';
 import { nobody, type Network } from './room.ts';
 import { Visit, VisitFailed } from './visit.ts';
 

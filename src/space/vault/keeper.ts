@@ -1,7 +1,7 @@
 /**
  * What the device that set a vault up does on each visit: it gives the vault a new key after a
  * lock that ends links, and a file with what the vault lacks. Each step is noted before the next one depends on it,
- * so the device or the vault may stop anywhere (src/vault/SPEC.md).
+ * so the device or the vault may stop anywhere (src/services/vault/SPEC.md).
  */
 import { concatBytes, equalBytes, toHex } from '../../base/bytes.ts';
 import { vaultFileBytesMax } from '../../base/limits.ts';
@@ -10,12 +10,19 @@ import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { copyLog, requireMoved } from '../backup/copy-log.ts';
-import { sealBackup } from '../backup/sealed-backup.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { decodeEntry, encodeEntry, markOf, rekeyed, signedPartOf, type Entry } from '../../vault/entry.ts';
-import { keyBytes } from '../../vault/link.ts';
-import type { Listing } from '../../vault/messages.ts';
-import { dropBefore, planOf, receiptAfter, type Holding, type Receipt } from '../../vault/plan.ts';
+import { sealBackup } from '../backup/encrypted-backup.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import {
+  decodeEntry,
+  encodeEntry,
+  markOf,
+  rekeyed,
+  signedPartOf,
+  type Entry,
+} from '../../services/vault/entry.ts';
+import { keyBytes } from '../../services/vault/link.ts';
+import type { Listing } from '../../services/vault/messages.ts';
+import { dropBefore, planOf, receiptAfter, type Holding, type Receipt } from '../../services/vault/plan.ts';
 import { LogReader, UnreadableLog } from '../reading/log-reader.ts';
 import { fetchFiles, type Take } from './fetch.ts';
 import type { Network, Signer } from './room.ts';

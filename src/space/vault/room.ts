@@ -5,9 +5,9 @@ import { signEd25519, verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import { Mesh } from '../../net/webrtc/mesh.ts';
 import type { Platform } from '../../net/webrtc/platform.ts';
 import type { RelayConfig } from '../../net/webrtc/relayed-links.ts';
-import { SealedSignals } from '../../net/webrtc/sealed-signals.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { noSpace, roomKeysOf } from '../../vault/link.ts';
+import { SealedSignals } from '../../net/webrtc/encrypted-signals.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { noSpace, roomKeysOf } from '../../services/vault/link.ts';
 
 const tickEveryMs = 250;
 /**

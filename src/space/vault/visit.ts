@@ -13,7 +13,7 @@ import {
   type Refusal,
   type Request,
   type VaultFile,
-} from '../../vault/messages.ts';
+} from '../../services/vault/messages.ts';
 import { mayBeVault, openRoom, type Network, type Room, type Signer } from './room.ts';
 
 /** Enough for a direct link to fail, and for one through the server to stand in. */

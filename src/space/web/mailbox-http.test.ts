@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { encodeAnswer } from '../../mailbox/messages.ts';
+import { encodeAnswer } from '../../services/mailbox/messages.ts';
 import { requestOf } from './mailbox-http.ts';
 
 afterEach(() => {

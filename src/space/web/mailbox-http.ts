@@ -8,8 +8,8 @@ import {
   type Request,
   keptDaysHeader,
   versionHeader,
-} from '../../mailbox/messages.ts';
-import type { MailboxFailure, Reply } from '../../mailbox/ports.ts';
+} from '../../services/mailbox/messages.ts';
+import type { MailboxFailure, Reply } from '../../services/mailbox/ports.ts';
 
 export type Fetch = (url: URL, init: RequestInit) => Promise<Response>;
 

@@ -1,8 +1,8 @@
 /** What a mailbox needs from the world, on `fetch` and WebCrypto. */
 import { fromBase64Url, toBase64Url, toHex } from '../../base/bytes.ts';
 import { Ed25519Verifier, signEd25519 } from '../../net/webrtc/ed25519.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import { openBackup, sealBackup } from '../backup/sealed-backup.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { openBackup, sealBackup } from '../backup/encrypted-backup.ts';
 import type { MailboxAdapter } from '../mailbox/ports.ts';
 import { requestOf, type Fetch } from './mailbox-http.ts';
 import { aesGcm } from './aes-gcm.ts';

@@ -2,7 +2,7 @@
 import { verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import { Mesh, type OutboxCarrier } from '../../net/webrtc/mesh.ts';
 import type { Platform as WebRtc } from '../../net/webrtc/platform.ts';
-import { SealedSignals } from '../../net/webrtc/sealed-signals.ts';
+import { SealedSignals } from '../../net/webrtc/encrypted-signals.ts';
 import { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import { linkOf } from '../link.ts';
 import type { Network, Room } from '../runtime/platform.ts';

@@ -1,9 +1,9 @@
 /** The code of locks with its adapter for old rooms. In a page, this is one chunk. */
 import { OldRoom } from '../../net/webrtc/old-room.ts';
-import type { EnterOldRoom } from '../locks/old-rooms.ts';
+import type { EnterOldRoom } from '../access/old-rooms.ts';
 
-export { gateOf, keyringWith, keysOf } from '../locks/opening.ts';
-export { SpaceLocks } from '../locks/space-locks.ts';
+export { gateOf, keyringWith, keysOf } from '../access/opening.ts';
+export { SpaceLocks } from '../access/space-access.ts';
 export const enterOldRoom: EnterOldRoom = (keys, servers, events) => new OldRoom(keys, servers, events);
 export { Erasure } from '../erasure/erasure.ts';
 export const loadMover = () => import('../erasure/move.ts');

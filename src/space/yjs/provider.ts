@@ -7,7 +7,7 @@ import type { SpaceStatus } from '../status.ts';
 import { shareAwareness } from './awareness.ts';
 import { StoredDoc } from './stored-doc.ts';
 import { namedDocumentIdOf } from '../names.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 
 /** The options of the Yjs provider. */
 export interface ProviderOptions {

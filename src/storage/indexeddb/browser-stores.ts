@@ -1,6 +1,6 @@
 /**
  * Everything that Peerloom stores in a browser. Removing a space (`forget-space.ts`) and erasing its history
- * (`src/app/locks/erased-caches.ts`) go by this table, and a test fails if the code uses a store that it lacks.
+ * (`src/app/access/erased-caches.ts`) go by this table, and a test fails if the code uses a store that it lacks.
  */
 
 export interface BrowserStore {

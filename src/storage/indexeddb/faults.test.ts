@@ -3,7 +3,7 @@ import { deleteDB, openDB } from 'idb';
 import { onTestFinished } from 'vitest';
 import { cdp } from 'vitest/browser';
 import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
-import { MemberDisk } from '../../cluster/disk/member-disk.ts';
+import { MemberDisk } from '../../toolkit/cluster/disk/member-disk.ts';
 import { faultSuite, type Medium } from '../fault-suite.ts';
 import { databaseNameOf, IndexedDbStore } from './indexeddb-store.ts';
 import { openMemberStorage } from './member-storage.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { SpaceId } from '../../base/ids.ts';
 import { isEmpty } from '../store.ts';
 import { IndexedDbStore } from './indexeddb-store.ts';
-import { SeatStore } from './seat-store.ts';
+import { SeatStore } from './member-state-store.ts';
 
 test('[AGREE36] raising the token returns every earlier write, and refuses every later one', async () => {
   const spaceId = crypto.randomUUID() as SpaceId;

@@ -1,7 +1,7 @@
 import { openDB } from 'idb';
 import { expect, test } from 'vitest';
-import { MemberDisk } from '../../cluster/disk/member-disk.ts';
-import { RowCodec } from '../../cluster/disk/row-codec.ts';
+import { MemberDisk } from '../../toolkit/cluster/disk/member-disk.ts';
+import { RowCodec } from '../../toolkit/cluster/disk/row-codec.ts';
 import { flipped } from '../damage.testing.ts';
 import { openMemberStorage } from './member-storage.ts';
 

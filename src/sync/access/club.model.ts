@@ -16,11 +16,11 @@ import {
   type Operations,
   type RecordBody,
 } from '../batch.ts';
-import { nobleCrypto as crypto } from '../crypto.ts';
+import { nobleCrypto as crypto } from '../../base/crypto.ts';
 import { idsOf, rootOf } from './access.ts';
 import type { Curves } from './curves.ts';
 import { emptyKeyring, keyOf } from './keyring.ts';
-import { linkKeyOf, makeEntry, makeLock, secretOf, type Ciphers } from './lock-keys.ts';
+import { linkKeyOf, makeEntry, makeLock, secretOf, type Ciphers } from './key-rotation.ts';
 import { encodeRecord, readRecord, type Lock, type PublicKey, type RecordFields } from './records.ts';
 
 const hashOf = (text: string): Uint8Array => crypto.sha256(utf8(text));

@@ -7,7 +7,7 @@ import type { BatchId, SpaceId } from '../../base/ids.ts';
 import type { Key, Keyring } from '../../base/keyring.ts';
 import type { Crypto } from '../../base/ports.ts';
 import type { Root } from './access.ts';
-import { rootIn } from './lock-keys.ts';
+import { rootIn } from './key-rotation.ts';
 import { decodeRecord, type LockRecord, type Evidence } from './records.ts';
 
 export const emptyKeyring: Keyring = { version: 1, records: [], rooms: [], declined: [] };

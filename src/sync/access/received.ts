@@ -4,7 +4,7 @@
  */
 import type { BatchId, SpaceId } from '../../base/ids.ts';
 import { lockRecordsMax } from '../../base/limits.ts';
-import type { Ciphers } from './lock-keys.ts';
+import type { Ciphers } from './key-rotation.ts';
 import {
   decodeRecord,
   isSigned,

@@ -12,7 +12,7 @@ import {
 import { encodeSignal } from '../../net/signals.ts';
 import { decodeBatch } from '../batch.ts';
 import { Club } from './club.model.ts';
-import { keyForDevice, keyForLink } from './lock-keys.ts';
+import { keyForDevice, keyForLink } from './key-rotation.ts';
 import { nobleCurves } from './noble-curves.ts';
 import { decodeNote, encodeNote, Notes } from './notes.ts';
 import { decodeRecord, isSigned, readRecord } from './records.ts';

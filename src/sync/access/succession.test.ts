@@ -3,7 +3,7 @@ import { toBase64Url } from '../../base/bytes.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { rootOf } from './access.ts';
 import { Club, seedOf, type Device } from './club.model.ts';
-import { HeardRecords, newsOf } from './heard.ts';
+import { HeardRecords, newsOf } from './received.ts';
 import {
   emptyKeyring,
   keyOf,

@@ -23,7 +23,7 @@ import {
   type Root,
 } from './access.ts';
 import { bytesIn, keyOf, type Move } from './keyring.ts';
-import { isKeyOf, keptSeedOf, keyForDevice, keyForLink, rootIn, secretOf } from './lock-keys.ts';
+import { isKeyOf, keptSeedOf, keyForDevice, keyForLink, rootIn, secretOf } from './key-rotation.ts';
 import type { Listed, Lock, LockRecord, PublicKey, Receipt } from './records.ts';
 
 export interface Holder {

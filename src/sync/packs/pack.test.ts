@@ -6,7 +6,7 @@ import { Reader, Writer } from '../../base/codec.ts';
 import type { BatchId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import { batchBodyBytesMax, counterMax, packInflatedBytesMax } from '../../base/limits.ts';
 import { decodeBatch, encodeUnsigned, isSigned, type Batch } from '../batch.ts';
-import { nobleCrypto } from '../crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { columnsOf, writeColumn } from './columns.ts';
 import { countFitting, decodePack, encodePack, proofsIn } from './pack.ts';
 

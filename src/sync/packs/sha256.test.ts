@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { nobleCrypto } from '../crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { sha256 } from './sha256.ts';
 
 test(

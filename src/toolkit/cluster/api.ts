@@ -1,6 +1,6 @@
 /** What programs see of a cluster. The manual is docs/cluster.md. */
-import type { TimeInterval } from '../clocks/interval-clock.ts';
-import type { Storable, Value } from '../crdt/value.ts';
+import type { TimeInterval } from '../../clocks/interval-clock.ts';
+import type { Storable, Value } from '../../crdt/value.ts';
 import type { Quorum } from '../replication/quorum/config.ts';
 import type { ClusterFailure } from './failure.ts';
 

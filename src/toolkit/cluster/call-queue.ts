@@ -2,7 +2,7 @@
  * A program's calls at one member. The cores refuse or time out what exceeds their windows, so only a
  * few calls run at once, and the others wait in order. Calls that would conflict on a key take turns.
  */
-import type { Clock } from '../base/ports.ts';
+import type { Clock } from '../../base/ports.ts';
 import { ClusterFailure } from './failure.ts';
 
 const runningMax = 64;

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { TestNetwork } from '../space/testing.ts';
-import type { MemberStorage } from '../storage/member-storage.ts';
-import { MemoryStore } from '../storage/memory-store.ts';
+import { TestNetwork } from '../../space/testing.ts';
+import type { MemberStorage } from '../../storage/member-storage.ts';
+import { MemoryStore } from '../../storage/memory-store.ts';
 import { MemberDisk } from './disk/member-disk.ts';
 import { environmentOf } from './environment.ts';
 import { Host } from './host.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { TestNetwork } from '../space/testing.ts';
+import { TestNetwork } from '../../space/testing.ts';
 import { countsWrites, diskBytes, fill, heapBytes, patient, writtenBytes } from './costs.testing.ts';
 import { joinCluster, protocolNames } from './node.ts';
 

@@ -6,7 +6,7 @@ import process from 'node:process';
 import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import type { Space } from '../space/space.ts';
+import type { Space } from '../../space/space.ts';
 import type { KeyValueStore } from './api.ts';
 
 export const patient = { signal: new AbortController().signal };

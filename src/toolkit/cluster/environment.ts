@@ -1,7 +1,7 @@
 /** All that a cluster takes from an open space. */
-import type { ReplicaId } from '../base/ids.ts';
-import type { System } from '../space/runtime/platform.ts';
-import type { Space } from '../space/space.ts';
+import type { ReplicaId } from '../../base/ids.ts';
+import type { System } from '../../space/runtime/platform.ts';
+import type { Space } from '../../space/space.ts';
 
 export interface Environment extends Omit<System, 'reportError'> {
   readonly spaceId: string;

@@ -1,5 +1,5 @@
 /** What a program holds of a member. It lets go of the cores and their data when the member stops. */
-import { assert } from '../base/assert.ts';
+import { assert } from '../../base/assert.ts';
 import type { Member, Role } from './api.ts';
 import type { Host } from './host.ts';
 import { checkedKey, decodeValue } from './values.ts';

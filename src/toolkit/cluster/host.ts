@@ -2,10 +2,10 @@
  * One member of a cluster. It gives pure cores what they ask for: links, a disk, timers and signatures.
  * It knows no protocol; protocols/table.ts has those.
  */
-import { concatBytes, fromHex, toHex, utf8 } from '../base/bytes.ts';
-import type { ReplicaId } from '../base/ids.ts';
-import type { Claim } from '../consensus/bft/outside.ts';
-import { Ed25519Verifier } from '../net/webrtc/ed25519.ts';
+import { concatBytes, fromHex, toHex, utf8 } from '../../base/bytes.ts';
+import type { ReplicaId } from '../../base/ids.ts';
+import type { Claim } from '../../consensus/bft/outside.ts';
+import { Ed25519Verifier } from '../../net/webrtc/ed25519.ts';
 import type { CallOptions, ClusterEvent } from './api.ts';
 import { CallQueue } from './call-queue.ts';
 import type { MemberDisk } from './disk/member-disk.ts';

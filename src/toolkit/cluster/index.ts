@@ -1,6 +1,6 @@
 /** The library `peerloom/cluster` in a browser. Begin with docs/cluster.md. */
-import type { Space } from '../space/space.ts';
-import { openMemberStorage } from '../storage/indexeddb/member-storage.ts';
+import type { Space } from '../../space/space.ts';
+import { openMemberStorage } from '../../storage/indexeddb/member-storage.ts';
 import type { Cluster, ClusterOptions, ProtocolName } from './api.ts';
 import { environmentOf } from './environment.ts';
 import { join } from './join.ts';

@@ -1,5 +1,5 @@
 /** Checks the options, opens the storage, waits for the founding, and starts the protocol. */
-import type { MemberStorage } from '../storage/member-storage.ts';
+import type { MemberStorage } from '../../storage/member-storage.ts';
 import type { Cluster, ClusterOptions, ProtocolName } from './api.ts';
 import { MemberDisk } from './disk/member-disk.ts';
 import type { Environment } from './environment.ts';

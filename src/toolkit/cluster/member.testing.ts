@@ -1,6 +1,6 @@
 /** The process that crash.test.ts kills: one member of a cluster for each protocol, commanded over IPC. */
 import process from 'node:process';
-import { openSpace } from '../space/node.ts';
+import { openSpace } from '../../space/node.ts';
 import { ClusterFailure, joinCluster, protocolNames, type ProtocolName } from './node.ts';
 
 export type Command =

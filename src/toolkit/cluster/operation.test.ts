@@ -1,7 +1,7 @@
 /** What an operator does with a running cluster: load it, list it, change its timeout, replace a member. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { Space } from '../space/space.ts';
-import { TestNetwork } from '../space/testing.ts';
+import type { Space } from '../../space/space.ts';
+import { TestNetwork } from '../../space/testing.ts';
 import { callsMax } from './call-queue.ts';
 import { patient } from './costs.testing.ts';
 import { joinCluster, protocolNames, type ClusterOptions, type ProtocolName } from './node.ts';

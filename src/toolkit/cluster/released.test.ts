@@ -3,8 +3,8 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { cp } from 'node:fs/promises';
 import { expect, test } from 'vitest';
-import { releasedFragment, releasedPath } from '../../e2e/released/unpack.ts';
-import { soon, useSpaces } from '../space/spaces.testing.ts';
+import { releasedFragment, releasedPath } from '../../../e2e/released/unpack.ts';
+import { soon, useSpaces } from '../../space/spaces.testing.ts';
 import { joinCluster } from './node.ts';
 
 const { open, folderOf } = useSpaces();

@@ -6,8 +6,8 @@
  * The cluster is founded once all have announced the same. A majority would not do: with two
  * claimants of one number, each roster could find one.
  */
-import { toHex, utf8 } from '../base/bytes.ts';
-import { nobleCrypto } from '../sync/crypto.ts';
+import { toHex, utf8 } from '../../base/bytes.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { Hello } from './wire.ts';
 
 export interface Identity {

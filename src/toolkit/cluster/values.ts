@@ -1,7 +1,7 @@
 /** Keys and values between programs and cores. */
-import { utf8 } from '../base/bytes.ts';
-import { decode, Writer } from '../base/codec.ts';
-import { readValue, storable, writeValue, type Value } from '../crdt/value.ts';
+import { utf8 } from '../../base/bytes.ts';
+import { decode, Writer } from '../../base/codec.ts';
+import { readValue, storable, writeValue, type Value } from '../../crdt/value.ts';
 import { keyBytesMax } from '../replication/wire.ts';
 
 /** All siblings of a key must fit into one message. */

@@ -1,5 +1,5 @@
 /** A cluster's packets on the links of a space. See docs/protocols/cluster.md. */
-import { decode, Writer, type Decoded } from '../base/codec.ts';
+import { decode, Writer, type Decoded } from '../../base/codec.ts';
 
 /** In the range that is kept from the replica, and that the file protocol ignores. */
 const tag = 0xed;

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { decodeRun, runBytesMax } from '../experiment/node-run.ts';
+import { decodeRun, runBytesMax } from '../../recording/node-run.ts';
 import { useChecker } from './check.testing.ts';
 import { parseOptions } from './options.ts';
 import { neighboursOf } from './plan.ts';

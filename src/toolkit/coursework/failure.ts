@@ -1,5 +1,5 @@
 /** The ways in which a run can fail. Graders read these names in the JSON report. */
-import type { Failure } from '../experiment/node-run.ts';
+import type { Failure } from '../../recording/node-run.ts';
 
 export type FailureKind =
   // The workload's guarantee is broken.

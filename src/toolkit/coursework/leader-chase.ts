@@ -2,7 +2,7 @@
  * Partitions that follow the leadership. In turn, one leader is cut off as it takes office, and the next as soon as
  * a client is served. Figure 8 of the Raft paper needs that order, which timed partitions almost never have.
  */
-import { runPartitionsMax, type Partition } from '../experiment/node-run.ts';
+import { runPartitionsMax, type Partition } from '../../recording/node-run.ts';
 
 /** A node counts as the leader if it sends within this time of hearing from a majority. */
 const reactionMs = 150;

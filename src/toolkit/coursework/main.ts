@@ -1,7 +1,7 @@
 /** The command `peerloom check` (docs/check.md). */
 import { writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
-import { errorMessage } from '../base/errors.ts';
+import { errorMessage } from '../../base/errors.ts';
 import { check } from './check.ts';
 import { isInconclusive } from './failure.ts';
 import { defaultOut, parseOptions, usage } from './options.ts';

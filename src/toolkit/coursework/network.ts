@@ -3,9 +3,9 @@
  * journal. It is synchronous and has no clock. A driver runs it in virtual or in real time, and passes
  * in what the nodes print.
  */
-import { SeededRandom } from '../base/random.ts';
-import { runBytesMax, type Note, type Partition, type RunMessage } from '../experiment/node-run.ts';
-import { EventHeap } from '../sim/event-heap.ts';
+import { SeededRandom } from '../../base/random.ts';
+import { runBytesMax, type Note, type Partition, type RunMessage } from '../../recording/node-run.ts';
+import { EventHeap } from '../../base/event-heap.ts';
 import type { FailureKind, RunFailure } from './failure.ts';
 import { LeaderChase } from './leader-chase.ts';
 import { separates } from './partitions.ts';

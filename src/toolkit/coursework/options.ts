@@ -3,7 +3,7 @@ import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, extname } from 'node:path';
 import { parseArgs } from 'node:util';
 import { levelRules, type IsolationLevel } from '../consistency/transactions/check.ts';
-import { runNodesMax } from '../experiment/node-run.ts';
+import { runNodesMax } from '../../recording/node-run.ts';
 import type { Command } from './node-process.ts';
 import { distributions, topologies, type Settings } from './plan.ts';
 import { show } from './protocol.ts';

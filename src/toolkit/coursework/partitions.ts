@@ -1,6 +1,6 @@
 /** When the network is partitioned, and how. */
-import type { SeededRandom } from '../base/random.ts';
-import { runPartitionsMax, type Partition } from '../experiment/node-run.ts';
+import type { SeededRandom } from '../../base/random.ts';
+import { runPartitionsMax, type Partition } from '../../recording/node-run.ts';
 
 export interface Nemesis {
   /** The mean length of a partition, and of the pause after it. */

@@ -1,5 +1,5 @@
 /** Everything that the options and a seed decide about a run, as data, so that it can be shrunk. */
-import { SeededRandom } from '../base/random.ts';
+import { SeededRandom } from '../../base/random.ts';
 import { drawPartitions, type Nemesis, type PlannedPartition } from './partitions.ts';
 import type { Request } from './protocol.ts';
 import type { WorkloadSettings } from './workloads/workload.ts';

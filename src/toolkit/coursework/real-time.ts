@@ -1,7 +1,7 @@
 /** Runs a plan on real processes, in any language. Their timing differs from run to run. */
 import { once } from 'node:events';
-import { killTree } from '../../scripts/kill-tree.mjs';
-import { errorMessage } from '../base/errors.ts';
+import { killTree } from '../../../scripts/kill-tree.mjs';
+import { errorMessage } from '../../base/errors.ts';
 import { Network } from './network.ts';
 import { startProcess, type Command } from './node-process.ts';
 import type { Plan } from './plan.ts';

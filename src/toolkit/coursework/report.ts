@@ -1,5 +1,5 @@
 /** The result of a check: as data for `--json`, and as text. */
-import type { NodeRun, Note } from '../experiment/node-run.ts';
+import type { NodeRun, Note } from '../../recording/node-run.ts';
 import type { Result } from './check.ts';
 import { isInconclusive } from './failure.ts';
 import type { Options } from './options.ts';

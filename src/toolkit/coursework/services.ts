@@ -3,7 +3,7 @@
  * store: they differ in how old a version a request may see.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { SeededRandom } from '../base/random.ts';
+import type { SeededRandom } from '../../base/random.ts';
 import { errorCodes, show, type Body } from './protocol.ts';
 
 export type Service = (client: string, request: Body) => Body;

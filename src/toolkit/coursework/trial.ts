@@ -1,5 +1,5 @@
 /** One run of a plan: initialize the nodes, apply the load, let them recover, ask once more, and judge. */
-import type { NodeRun, Note } from '../experiment/node-run.ts';
+import type { NodeRun, Note } from '../../recording/node-run.ts';
 import { Client } from './client.ts';
 import type { RunFailure } from './failure.ts';
 import { runFinalReads } from './final-reads.ts';

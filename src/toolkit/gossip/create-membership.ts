@@ -1,12 +1,12 @@
 /** `Membership` outside a space, where there are no tabs, logs or profiles to describe. */
-import { checkBytes, checkType } from '../base/arguments.ts';
-import { toHex, utf8 } from '../base/bytes.ts';
-import { idBytes, replicaIdOf, type ReplicaId, type SpaceId } from '../base/ids.ts';
-import { memberNameBytesMax } from '../base/limits.ts';
-import type { Clock, Random } from '../base/ports.ts';
-import { Membership } from '../membership/membership.ts';
-import { deviceKeyBytes } from '../membership/record.ts';
-import { nobleCrypto as crypto } from '../sync/crypto.ts';
+import { checkBytes, checkType } from '../../base/arguments.ts';
+import { toHex, utf8 } from '../../base/bytes.ts';
+import { idBytes, replicaIdOf, type ReplicaId, type SpaceId } from '../../base/ids.ts';
+import { memberNameBytesMax } from '../../base/limits.ts';
+import type { Clock, Random } from '../../base/ports.ts';
+import { Membership } from '../../membership/membership.ts';
+import { deviceKeyBytes } from '../../membership/record.ts';
+import { nobleCrypto as crypto } from '../../base/crypto.ts';
 
 /** The options of `createMembership`. */
 export interface MembershipOptions {

@@ -1,9 +1,9 @@
 /** Scripted clusters for tests: 10 ms each way, 1 ms a disk write, and only the faults that a test adds. */
-import { utf8 } from '../base/bytes.ts';
-import type { MemberId } from '../consensus/member.ts';
-import { calmPlan } from '../sim/generic/plan.ts';
-import type { AskOf, OutcomeOf, Process, Protocol } from '../sim/generic/protocol.ts';
-import { World } from '../sim/generic/world.ts';
+import { utf8 } from '../../base/bytes.ts';
+import type { MemberId } from '../../consensus/member.ts';
+import { calmPlan } from '../../sim/generic/plan.ts';
+import type { AskOf, OutcomeOf, Process, Protocol } from '../../sim/generic/protocol.ts';
+import { World } from '../../sim/generic/world.ts';
 
 export const bytes = utf8;
 export const text = (value: Uint8Array | undefined): string | undefined =>

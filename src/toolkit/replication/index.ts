@@ -22,8 +22,8 @@ export type { Entry, ReplicaChange, StoredReplica, StoredView } from './primary-
 export type { ChainMember, Mode, ReplicaState, View } from './primary-backup/view.ts';
 
 export type { Effect } from './outbox.ts';
-export type { MemberId } from '../consensus/member.ts';
-export type { Clock } from '../base/ports.ts';
+export type { MemberId } from '../../consensus/member.ts';
+export type { Clock } from '../../base/ports.ts';
 
 // Earlier names, kept for compatibility.
 export type { QuorumRequest as QuorumAsk } from './quorum/host.ts';

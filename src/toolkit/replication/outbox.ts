@@ -3,8 +3,8 @@
  * disk, so nothing that leaves a member can be contradicted by its crash. Changes made during one
  * write are batched into the next (group commit).
  */
-import { assert } from '../base/assert.ts';
-import type { MemberId } from '../consensus/member.ts';
+import { assert } from '../../base/assert.ts';
+import type { MemberId } from '../../consensus/member.ts';
 
 /** What a replication core asks its host to do. */
 export type Effect<Change, Outcome> =

@@ -1,9 +1,9 @@
 /** Limits, argument checks and field codecs that both engines share. docs/protocols/replication.md. */
-import { assert } from '../base/assert.ts';
-import { utf8 } from '../base/bytes.ts';
-import type { Reader, Writer } from '../base/codec.ts';
-import { counterMax } from '../base/limits.ts';
-import type { MemberId } from '../consensus/member.ts';
+import { assert } from '../../base/assert.ts';
+import { utf8 } from '../../base/bytes.ts';
+import type { Reader, Writer } from '../../base/codec.ts';
+import { counterMax } from '../../base/limits.ts';
+import type { MemberId } from '../../consensus/member.ts';
 
 export const formatVersion = 1;
 export const keyBytesMax = 256;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';
 import { knownKinds } from '../../base/document-kinds.ts';
-import { addBookable, addWish, readBookables } from '../../bookings/booking-sheet.ts';
+import { addBookable, addWish, readBookables } from '../../services/bookings/booking-sheet.ts';
 import { opKey } from '../../crdt/context.ts';
-import { markRemoved, readGuest } from '../../guests/members/records.ts';
+import { markRemoved, readGuest } from '../../services/guest-links/records.ts';
 import { writeDeleted, writeFile } from '../../space/files/file-list.ts';
 import { fileListIdOf } from '../../space/files/list-id.ts';
 import { bytesRead, reopen } from '../../space/history/scene.testing.ts';

@@ -1,11 +1,11 @@
 /** Which edits in the log are a person's own doing (WHO3). docs/protocols/app-documents.md has the paths. */
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
-import { sheetTree } from '../../bookings/booking-sheet.ts';
+import { sheetTree } from '../../services/bookings/booking-sheet.ts';
 import { isAutomatic } from '../../replica/documents/automatic-edits.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Batch, Section } from '../../sync/batch.ts';
-import { carriedSection } from '../../sync/locks/carried.ts';
+import { carriedSection } from '../../sync/access/carried.ts';
 import { boardTree } from '../model/board.ts';
 import { cardCommentsMap } from '../model/card-comments.ts';
 import { foldersTree } from '../model/folders.ts';

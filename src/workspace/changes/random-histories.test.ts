@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { knownKinds } from '../../base/document-kinds.ts';
-import { addBookable, readBookables, sheetTree } from '../../bookings/booking-sheet.ts';
+import { addBookable, readBookables, sheetTree } from '../../services/bookings/booking-sheet.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
 import type { VirtualDevice } from '../../sim/year/device.ts';
 import { reopen } from '../../space/history/scene.testing.ts';

@@ -1,7 +1,7 @@
 /** Feeds the log to the replays of all that a person has edited. It streams the whole log, since an overwritten value may be of any age. */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
-import { readSlots, resourceOf } from '../../bookings/booking-sheet.ts';
-import { readWaiters } from '../../bookings/waiting-list.ts';
+import { readSlots, resourceOf } from '../../services/bookings/booking-sheet.ts';
+import { readWaiters } from '../../services/bookings/waiting-list.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
 import { listKind, registerKind, setKind, treeKind } from '../../crdt/document/kinds.ts';
 import { pathOf, type EditEntry } from '../../crdt/document/messages.ts';
@@ -14,7 +14,7 @@ import { textOpsIn } from '../../replica/documents/text-ops.ts';
 import { apply, changesOfSection, streamOf, type Change } from '../../space/erasure/operations.ts';
 import { UnreadableLog, type LogReader } from '../../space/reading/log-reader.ts';
 import { textSection, type Batch } from '../../sync/batch.ts';
-import { carriedSection } from '../../sync/locks/carried.ts';
+import { carriedSection } from '../../sync/access/carried.ts';
 import { copyStarts } from '../model/notes.ts';
 import { readBackwards } from './list-changes.ts';
 import { isUndone, type Origin, type Origins } from './origins.ts';

@@ -2,7 +2,7 @@
 import { catalogueIdOf, firstPageIdOf, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { fileListIdOf } from '../../space/files/list-id.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { readCatalogue } from '../model/catalogue.ts';
 import { noteIdPrefix } from '../model/note-ids.ts';
 

@@ -8,7 +8,7 @@ import {
   type Bookable,
   type BookingSheet,
   type Decisions,
-} from '../../bookings/booking-sheet.ts';
+} from '../../services/bookings/booking-sheet.ts';
 import { columnsOf, describe, slotFields, slotValueFields, type SlotFacts } from '../model/fields.ts';
 
 const { Places: _places, 'Booked by': _booked, ...openFields } = slotFields;

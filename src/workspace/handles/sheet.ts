@@ -13,9 +13,9 @@ import {
   withdrawWish,
   type Bookable,
   type BookingSheet,
-} from '../../bookings/booking-sheet.ts';
-import { closingOf } from '../../bookings/sign-up.ts';
-import { WishIndex } from '../../bookings/wish-index.ts';
+} from '../../services/bookings/booking-sheet.ts';
+import { closingOf } from '../../services/bookings/sign-up.ts';
+import { WishIndex } from '../../services/bookings/request-index.ts';
 import { datedTitle, groupDuplicates } from '../../base/time-span.ts';
 import { keyOf } from '../../base/values.ts';
 import {
@@ -41,7 +41,7 @@ import {
   type Declaring,
   type SlotValueKey,
   type SlotValues,
-} from '../../bookings/slot-values.ts';
+} from '../../services/bookings/slot-values.ts';
 
 /** The options of a new slot. */
 export interface SlotOptions {

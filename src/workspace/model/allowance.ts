@@ -4,8 +4,8 @@
  * two devices that book while apart, can get past them. The sheet then names who is over the limit.
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
-import type { BookingSheet, Decisions } from '../../bookings/booking-sheet.ts';
-import type { Waiter } from '../../bookings/waiting-list.ts';
+import type { BookingSheet, Decisions } from '../../services/bookings/booking-sheet.ts';
+import type { Waiter } from '../../services/bookings/waiting-list.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Directory } from './people.ts';
 import type { Edit } from './edits.ts';

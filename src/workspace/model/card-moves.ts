@@ -8,7 +8,7 @@ import { keyOf } from '../../base/values.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { addCard, addColumn, boardTree, cardReader, fillCard } from './board.ts';
 import { addComment, readComments } from './card-comments.ts';
 import { cardValueEntries } from './card-values.ts';

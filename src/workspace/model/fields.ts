@@ -1,7 +1,7 @@
 /**
  * What a card, an answer and a slot hold beside their title, as text. Search, print, export and the list of
  * deleted items read these tables. They store nothing: a stored field is declared in `card-values.ts` or
- * src/bookings/slot-values.ts, and appears here by itself. CONTRIBUTING.md lists what else it needs.
+ * src/services/bookings/slot-values.ts, and appears here by itself. CONTRIBUTING.md lists what else it needs.
  */
 import type { Card } from './board.ts';
 import { cardValues, mapCardValues, type CardValueKey } from './card-values.ts';
@@ -11,7 +11,7 @@ import {
   slotValues,
   type OrSlotValueKey,
   type SlotValues,
-} from '../../bookings/slot-values.ts';
+} from '../../services/bookings/slot-values.ts';
 
 /** By label: the field as text, which is empty if the item has none. */
 export type Fields<Item> = Readonly<Record<string, (item: Item) => string>>;
@@ -87,7 +87,7 @@ const otherRegisters = ['when', 'places', 'limit', 'description', 'winner'] as c
 export type RegisterKey = OrSlotValueKey<CardValueKey | (typeof otherRegisters)[number]>;
 
 /**
- * The last-writer-wins values of items and of documents, by stored key. src/app/merge/words.ts names each.
+ * The last-writer-wins values of items and of documents, by stored key. src/app/merge/strings.ts names each.
  * Review offers one that lost to a concurrent write, and What's new reports a change.
  */
 export const registerFields: ReadonlySet<string> = new Set([

@@ -19,7 +19,7 @@ import type { OpId } from '../../crdt/context.ts';
 import type { IdRange } from '../../crdt/text/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import { changesBetween } from '../../replica/documents/changes-between.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { keyOf, textValue } from '../../base/values.ts';
 import { noteIdPrefix } from './note-ids.ts';
 import { isPartOf } from './is-part-of.ts';

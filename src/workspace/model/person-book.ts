@@ -1,12 +1,12 @@
 /**
  * Reads and writes the statements about which devices belong to one person
- * (`src/replica/group/persons.ts`). They go into the catalogue, so no third device has to be online,
+ * (`src/replica/raft-group/persons.ts`). They go into the catalogue, so no third device has to be online,
  * and into the group's store for released versions.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';
-import type { Command, Comparison, GroupClient, Operation } from '../../replica/group/client.ts';
-import { personKeyOf, personKeys, releaseKeyOf } from '../../replica/group/person-keys.ts';
+import type { Command, Comparison, GroupClient, Operation } from '../../replica/raft-group/client.ts';
+import { personKeyOf, personKeys, releaseKeyOf } from '../../replica/raft-group/person-keys.ts';
 import {
   decodePersonRecord,
   encodePersonRecord,
@@ -14,7 +14,7 @@ import {
   statementIdOf,
   type Signature,
   type Statement,
-} from '../../replica/group/person-records.ts';
+} from '../../replica/raft-group/person-records.ts';
 import {
   personRecordsMax,
   Persons,
@@ -22,8 +22,8 @@ import {
   type Question,
   type Readable,
   type Release,
-} from '../../replica/group/persons.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+} from '../../replica/raft-group/persons.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { checked } from '../../space/persons/signatures.ts';
 import { statementsIn } from '../../space/persons/person-copies.ts';
 import type { Values } from './session.ts';

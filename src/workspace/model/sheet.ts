@@ -1,4 +1,4 @@
-/** A booking sheet as people see it. src/bookings has its stored form and its rules. */
+/** A booking sheet as people see it. src/services/bookings has its stored form and its rules. */
 import type { DocumentId } from '../../base/ids.ts';
 import {
   readBookings,
@@ -9,17 +9,17 @@ import {
   type Decisions,
   confirmedOf,
   shownState,
-} from '../../bookings/booking-sheet.ts';
+} from '../../services/bookings/booking-sheet.ts';
 import type { Party } from './agreed.ts';
-import { resourcesIn } from '../../bookings/dated-slots.ts';
+import { resourcesIn } from '../../services/bookings/dated-slots.ts';
 import type { Catalogue } from './catalogue.ts';
 import type { Values } from './session.ts';
 import { deleterOf } from './edits.ts';
 import type { Directory } from './people.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { isWaiting, readWaiters, type Waiter } from '../../bookings/waiting-list.ts';
+import { isWaiting, readWaiters, type Waiter } from '../../services/bookings/waiting-list.ts';
 import type { SlotFacts } from './fields.ts';
-import { pickSlotValues } from '../../bookings/slot-values.ts';
+import { pickSlotValues } from '../../services/bookings/slot-values.ts';
 
 /** With people's present names. */
 export function readSheet(

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { viewerZone, wallTime } from '../../../base/time-span.ts';
 import { type Board, type Card, boardTree } from '../../../workspace/model/board.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { cleanTitle } from '../../../base/values.ts';
 import { shownText } from '../../../workspace/text/shown-text.ts';

@@ -22,9 +22,9 @@ import { cardFields, searchable } from '../../../workspace/model/fields.ts';
 import { cardValueEntries } from '../../../workspace/model/card-values.ts';
 import { dueOf } from './card-face.ts';
 import type { Upcoming } from '../kind.ts';
-import { firstColumns } from './column-words.ts';
+import { firstColumns } from './column-strings.ts';
 import { shownFields } from '../shown-fields.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { nameOf } from '../../../ui/names.ts';
 
 export { items } from './items.ts';

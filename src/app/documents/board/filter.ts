@@ -4,8 +4,8 @@ import type { OpId } from '../../../crdt/context.ts';
 import { keyOf } from '../../../base/values.ts';
 import type { Directory, StoredPerson } from '../../../workspace/model/people.ts';
 import { isSamePerson, type Board, type Card, type Column } from '../../../workspace/model/board.ts';
-import { menuWords } from '../../../ui/menu-words.ts';
-import { words } from './words.ts';
+import { menuWords } from '../../../ui/menu-strings.ts';
+import { words } from './strings.ts';
 
 /** The choice is this tab's own, and is not stored. */
 export class CardFilter {

@@ -9,7 +9,7 @@ import { Note } from '../../../workspace/model/notes.ts';
 import { storedTitle } from '../stored-title.ts';
 import { readComments } from '../../../workspace/model/card-comments.ts';
 import { boardTree, cardReader, type BoardContext, type Card } from '../../../workspace/model/board.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { cardFields, searchable } from '../../../workspace/model/fields.ts';
 import { shownFields } from '../shown-fields.ts';
 

@@ -41,7 +41,7 @@ import { dropIndex } from './drop-index.ts';
 import { CardFilter, indexAmongAll } from './filter.ts';
 import { archivedOf, factsOf, withoutMarks } from './card-face.ts';
 import { cardDraftId, contextOf, items } from './items.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-board.styles.ts';
 import type { WsCard } from './ws-card.ts';
 import '../../../ui/ws-menu.ts';

@@ -7,8 +7,13 @@ import { askSlots, slotRefusal } from './add-slots.ts';
 import { takesLists } from '../takes-lists.ts';
 import { draftField, submitDraft } from '../../../ui/field.ts';
 import type { Editing } from '../editing.ts';
-import { words } from './words.ts';
-import { addBookable, bookableKinds, placesMax, type BookableKind } from '../../../bookings/booking-sheet.ts';
+import { words } from './strings.ts';
+import {
+  addBookable,
+  bookableKinds,
+  placesMax,
+  type BookableKind,
+} from '../../../services/bookings/booking-sheet.ts';
 
 const placesOffered = 12;
 

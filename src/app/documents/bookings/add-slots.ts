@@ -1,14 +1,14 @@
 /** Puts dates into a sheet as slots, and says beforehand if the space is running out of resources. */
 import { resourcesMax } from '../../../base/limits.ts';
-import { placesMax, readBookings } from '../../../bookings/booking-sheet.ts';
-import { fitOf, slotEdits } from '../../../bookings/dated-slots.ts';
+import { placesMax, readBookings } from '../../../services/bookings/booking-sheet.ts';
+import { fitOf, slotEdits } from '../../../services/bookings/dated-slots.ts';
 import { type Dated, identityOf } from '../../../base/time-span.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { resourcesUsed } from '../../../workspace/model/sheet.ts';
 import { chooseDates } from '../dates/dates.ts';
 import type { Editing } from '../editing.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import type { DatesInput } from '../dates/ws-dates.ts';
 
 const usedIn = (session: SpaceSession): number =>

@@ -4,12 +4,12 @@
  */
 import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import type { Bookable } from '../../../bookings/booking-sheet.ts';
+import type { Bookable } from '../../../services/bookings/booking-sheet.ts';
 import { bundled } from '../../../ui/bundles.ts';
 import { viewerZone, wallTime, type TimeSpan } from '../../../base/time-span.ts';
 import { reportUnloaded } from '../dates/dates.ts';
 import type { weekOf } from '../dates/series.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { isPast } from '../../../workspace/model/sheet.ts';
 import { showSpan, type ShownSpan } from '../dates/local-dates.ts';
 import { dayText } from '../../../ui/wall-dates.ts';

@@ -1,23 +1,23 @@
 /** *Book for someone…*, for a person who has phoned, also on a waiting list, and cancelling any guest's request. */
 import { html, nothing } from 'lit';
 import { isGuestId } from '../../../base/ids.ts';
-import { deviceOf, type Wish } from '../../../bookings/booking-sheet.ts';
-import { singleAttemptOf } from '../../../bookings/waiting-list.ts';
+import { deviceOf, type Wish } from '../../../services/bookings/booking-sheet.ts';
+import { singleAttemptOf } from '../../../services/bookings/waiting-list.ts';
 import { bookFor, cancelFor } from '../../../guests/members/on-behalf.ts';
-import { plainName } from '../../../guests/members/records.ts';
+import { plainName } from '../../../services/guest-links/records.ts';
 import { ask, askFor } from '../../../ui/ask.ts';
 import { tell } from '../../../ui/tell.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import type { Edit } from '../../../workspace/model/edits.ts';
 import { isOpen, isPast } from '../../../workspace/model/sheet.ts';
 import { shownTitle } from '../dates/local-dates.ts';
-import { words as editingWords } from '../editing-words.ts';
+import { words as editingWords } from '../editing-strings.ts';
 import type { Editing } from '../editing.ts';
 import { checkName, entryOf, nameIn, targetOf, theirNameField } from '../for-someone.ts';
-import type { Line, Wishes } from './line.ts';
-import { isFull, type Standing } from './people-of-line.ts';
+import type { Line, Wishes } from './slot-state.ts';
+import { isFull, type Standing } from './people-of-slot.ts';
 import { replyField, replyIn } from './sign-up.ts';
-import { words } from './organiser-words.ts';
+import { words } from './organiser-strings.ts';
 
 async function bookForSomeone(
   host: HTMLElement,

@@ -1,11 +1,11 @@
 /** A sheet, or this person's bookings in it, as a calendar file. */
-import type { BookingSheet } from '../../../bookings/booking-sheet.ts';
+import type { BookingSheet } from '../../../services/bookings/booking-sheet.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { descriptionOf } from '../../../workspace/model/description.ts';
 import type { Editing } from '../editing.ts';
 import { downloadCalendar } from '../dates/dates.ts';
-import type { Wishes } from './line.ts';
-import { words } from './words.ts';
+import type { Wishes } from './slot-state.ts';
+import { words } from './strings.ts';
 
 /** None if the sheet has no dates. */
 export function calendarItems(

@@ -1,11 +1,11 @@
 /** A person's devices share a name. So on one of them, another that confirms bookings is named as a device. */
 import type { DeviceId } from '../../../base/ids.ts';
-import { kindIn } from '../../../space/locks/device-kind.ts';
-import type { DecidingWords } from '../../../ui/booking-words.ts';
+import { kindIn } from '../../../space/access/device-kind.ts';
+import type { DecidingWords } from '../../../ui/booking-strings.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { deviceLabel, nameOfDevice } from '../../people/device-name.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 const isOwnOther = (session: SpaceSession, deviceId: DeviceId): boolean =>
   deviceId !== session.deviceId && session.group.ours.includes(deviceId);

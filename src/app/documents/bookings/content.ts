@@ -1,17 +1,22 @@
 import type { DocumentId } from '../../../base/ids.ts';
-import { setOfflineSignUp } from '../../../bookings/held-tickets.ts';
-import { questionOf, sharedQuestionKey } from '../../../bookings/sign-up.ts';
+import { setOfflineSignUp } from '../../../services/bookings/held-tickets.ts';
+import { questionOf, sharedQuestionKey } from '../../../services/bookings/sign-up.ts';
 import { replyReader } from '../../../guests/members/guest-requests.ts';
 import { viewerZone } from '../../../base/time-span.ts';
 import { descriptionOf } from '../../../workspace/model/description.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
 import type { Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { literal } from '../../../workspace/export/literal.ts';
 import { type Table, markdownTable } from '../../../workspace/export/tables.ts';
-import { addBookable, confirmedOf, shownState, type Bookable } from '../../../bookings/booking-sheet.ts';
-import { slotEdits } from '../../../bookings/dated-slots.ts';
+import {
+  addBookable,
+  confirmedOf,
+  shownState,
+  type Bookable,
+} from '../../../services/bookings/booking-sheet.ts';
+import { slotEdits } from '../../../services/bookings/dated-slots.ts';
 import { spanAsJson } from '../dates/json.ts';
 import { askedWords, requestsOf, seatOf, exportedWording } from './requests.ts';
 import { sheetOf, factsOn, waitersOn } from './items.ts';
@@ -32,9 +37,9 @@ import { showSpan, shownTitle, fullTitle } from '../dates/local-dates.ts';
 import type { PagesBy, Upcoming } from '../kind.ts';
 import { isOpen, isPast } from '../../../workspace/model/sheet.ts';
 import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
-import { fieldWords } from '../field-words.ts';
+import { fieldWords } from '../field-strings.ts';
 import { shownFields } from '../shown-fields.ts';
-import { pickSlotValues } from '../../../bookings/slot-values.ts';
+import { pickSlotValues } from '../../../services/bookings/slot-values.ts';
 
 export { items } from './items.ts';
 

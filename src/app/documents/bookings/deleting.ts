@@ -3,10 +3,10 @@
  * of it and anybody can restore them. What was booked of them counts again then.
  */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { GroupSession } from '../../session/group-session.ts';
-import { putAwayWish, type BookingSheet } from '../../../bookings/booking-sheet.ts';
-import type { Wishes } from './line.ts';
-import { words } from './words.ts';
+import type { GroupSession } from '../../session/raft-group-session.ts';
+import { putAwayWish, type BookingSheet } from '../../../services/bookings/booking-sheet.ts';
+import type { Wishes } from './slot-state.ts';
+import { words } from './strings.ts';
 import type { Editing } from '../editing.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { fullTitle } from '../dates/local-dates.ts';

@@ -1,13 +1,13 @@
 /** A sheet's menu, and its foot: folded away, how bookings are confirmed. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DeviceId } from '../../../base/ids.ts';
-import { placesMax, type BookingSheet } from '../../../bookings/booking-sheet.ts';
-import { decidingWords, wouldCopyHelp, type DecidingWords } from '../../../ui/booking-words.ts';
+import { placesMax, type BookingSheet } from '../../../services/bookings/booking-sheet.ts';
+import { decidingWords, wouldCopyHelp, type DecidingWords } from '../../../ui/booking-strings.ts';
 import { askFor } from '../../../ui/ask.ts';
 import { numberOf } from '../../../ui/format.ts';
-import { menuWords } from '../../../ui/menu-words.ts';
+import { menuWords } from '../../../ui/menu-strings.ts';
 import { inGroup, type MenuItem } from '../../../ui/ws-menu.ts';
-import { words as confirmerWords } from '../../people/confirmer-words.ts';
+import { words as confirmerWords } from '../../people/confirmer-strings.ts';
 import { needsLink } from '../../session/devices.ts';
 import { settingsHref } from '../../session/route.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
@@ -15,7 +15,7 @@ import type { Editing } from '../editing.ts';
 import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
 import { calendarItems } from './calendar.ts';
 import { nameOfConfirmer, ownDeviceWords } from './confirming-device.ts';
-import type { Wishes } from './line.ts';
+import type { Wishes } from './slot-state.ts';
 import { listItems } from './lists.ts';
 import { offlineSignUpItem } from './offline-sign-up.ts';
 import { signUpItems } from './sign-up.ts';
@@ -27,9 +27,9 @@ import {
   isOwnChoice,
   whoConfirmsButton,
 } from '../../people/who-confirms.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { throughMailbox } from './through-mailbox.ts';
-import { words as takeOverWords } from './take-over-words.ts';
+import { words as takeOverWords } from './take-over-strings.ts';
 
 /** Only a device that has never met the group needs it. The code that knows is loaded for the next update. */
 export function founderName(session: SpaceSession): string | undefined {

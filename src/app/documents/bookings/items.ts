@@ -1,5 +1,5 @@
 import type { DocumentId } from '../../../base/ids.ts';
-import { sheetTree, type BookingSheet, wishesFor } from '../../../bookings/booking-sheet.ts';
+import { sheetTree, type BookingSheet, wishesFor } from '../../../services/bookings/booking-sheet.ts';
 import { keyOf } from '../../../base/values.ts';
 import { directoryOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';

@@ -1,5 +1,5 @@
 import type { Kind } from '../kind.ts';
-import { kindWords } from '../kind-words.ts';
+import { kindWords } from '../kind-strings.ts';
 
 export const bookings = {
   place: 4,

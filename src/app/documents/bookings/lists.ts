@@ -1,8 +1,8 @@
 /** A sheet's lists: a printed page for each name or day, and a spreadsheet with a row for each booking. */
-import { confirmedOf, type BookingSheet, type Decisions } from '../../../bookings/booking-sheet.ts';
+import { confirmedOf, type BookingSheet, type Decisions } from '../../../services/bookings/booking-sheet.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { replyOf } from '../../../guests/members/guest-requests.ts';
-import { plainName } from '../../../guests/members/records.ts';
+import { plainName } from '../../../services/guest-links/records.ts';
 import { saveFile } from '../../../ui/save-file.ts';
 import { tell } from '../../../ui/tell.ts';
 import { wallTime, type TimeSpan } from '../../../base/time-span.ts';
@@ -11,7 +11,7 @@ import type { Table } from '../../../workspace/export/tables.ts';
 import { reportUnloaded } from '../dates/dates.ts';
 import type { Editing } from '../editing.ts';
 import type {} from '../print-request.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** Date, start and end, in the slot's own zone. An end on another day has its date. */
 export function timeCells({ startMs, endMs, zone, isAllDay }: TimeSpan): string[] {

@@ -1,16 +1,16 @@
 /** For an organiser: who asked and got no place. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DeviceId } from '../../../base/ids.ts';
-import type { Bookable, BookingSheet, Decisions } from '../../../bookings/booking-sheet.ts';
+import type { Bookable, BookingSheet, Decisions } from '../../../services/bookings/booking-sheet.ts';
 import type { Document } from '../../../crdt/document/document.ts';
-import { nodeHashOf } from '../../../guests/answer.ts';
+import { nodeHashOf } from '../../../services/guest-links/answer.ts';
 import { guestOf, isStored, wishNameOf } from '../../../guests/members/guest-requests.ts';
 import { itemOf } from '../../../guests/members/items.ts';
-import { profileOf, readGuests } from '../../../guests/members/records.ts';
+import { profileOf, readGuests } from '../../../services/guest-links/records.ts';
 import type { Directory } from '../../../workspace/model/people.ts';
 import { isOpen, isPast } from '../../../workspace/model/sheet.ts';
 import { shownTitle } from '../dates/local-dates.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { nameOf } from '../../../ui/names.ts';
 
 export interface Miss {

@@ -1,15 +1,19 @@
-/** An organiser's controls for the tickets that devices hold (src/bookings/held-tickets.ts). */
+/** An organiser's controls for the tickets that devices hold (src/services/bookings/held-tickets.ts). */
 import { html } from 'lit';
-import { deviceOf } from '../../../bookings/booking-sheet.ts';
-import { hasOfflineSignUp, releaseTickets, setOfflineSignUp } from '../../../bookings/held-tickets.ts';
+import { deviceOf } from '../../../services/bookings/booking-sheet.ts';
+import {
+  hasOfflineSignUp,
+  releaseTickets,
+  setOfflineSignUp,
+} from '../../../services/bookings/held-tickets.ts';
 import { ask, askFor } from '../../../ui/ask.ts';
-import { menuWords } from '../../../ui/menu-words.ts';
+import { menuWords } from '../../../ui/menu-strings.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { deviceNamer } from '../../people/device-name.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { Editing } from '../editing.ts';
-import type { Line } from './line.ts';
-import { words } from './organiser-words.ts';
+import type { Line } from './slot-state.ts';
+import { words } from './organiser-strings.ts';
 import { wholeListOf } from '../../../ui/format.ts';
 import { nameOf } from '../../../ui/names.ts';
 

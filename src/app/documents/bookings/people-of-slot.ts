@@ -1,16 +1,16 @@
 /** Below a line: who has its tickets or seats, and its waiting list. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Bookable } from '../../../bookings/booking-sheet.ts';
-import { joinWaitingList, leaveWaitingList } from '../../../bookings/waiting-list.ts';
+import type { Bookable } from '../../../services/bookings/booking-sheet.ts';
+import { joinWaitingList, leaveWaitingList } from '../../../services/bookings/waiting-list.ts';
 import { ask } from '../../../ui/ask.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { Editing } from '../editing.ts';
 import type { Edit } from '../../../workspace/model/edits.ts';
 import type { Allowance } from '../../../workspace/model/allowance.ts';
-import type { Line } from './line.ts';
+import type { Line } from './slot-state.ts';
 import { warningOf } from './sign-up.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 
 /** What a line needs of the sheet's `Allowance`. */

@@ -1,9 +1,9 @@
 /** The controls that book a line's places: one slot, numbered seats, or tickets. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { isPast } from '../../../workspace/model/sheet.ts';
-import type { Line } from './line.ts';
+import type { Line } from './slot-state.ts';
 import type { Selection } from './selection.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import '../../people/ws-avatar.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { fullTitle } from '../dates/local-dates.ts';

@@ -10,12 +10,12 @@ import {
   placesMax,
   sheetTree,
   type Bookable,
-} from '../../../bookings/booking-sheet.ts';
+} from '../../../services/bookings/booking-sheet.ts';
 import { isOpen } from '../../../workspace/model/sheet.ts';
 import type { EditRequest } from '../dates/edit-dates.ts';
 import type { Editing } from '../editing.ts';
-import type { Wishes } from './line.ts';
-import { words } from './words.ts';
+import type { Wishes } from './slot-state.ts';
+import { words } from './strings.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 
 export function placesOf(

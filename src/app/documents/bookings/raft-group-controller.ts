@@ -3,8 +3,8 @@
  * is reachable changes by silence.
  */
 import type { ReactiveControllerHost } from 'lit';
-import type { GroupView } from '../../../replica/group/view.ts';
-import type { GroupSession } from '../../session/group-session.ts';
+import type { GroupView } from '../../../replica/raft-group/view.ts';
+import type { GroupSession } from '../../session/raft-group-session.ts';
 import { Following } from '../../../ui/following.ts';
 
 const lookEveryMs = 1000;

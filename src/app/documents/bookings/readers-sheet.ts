@@ -1,9 +1,9 @@
 /** A booking sheet for a reader, who is not in the group and goes by the decider's record. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Bookable, BookingSheet, Decisions } from '../../../bookings/booking-sheet.ts';
+import type { Bookable, BookingSheet, Decisions } from '../../../services/bookings/booking-sheet.ts';
 import { titleOf, type Agenda } from './agenda.ts';
 import { askedWords, requestsOf, type Requests } from './requests.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { slotDetails } from './slot-details.ts';
 

@@ -7,8 +7,8 @@ import {
   type BookingSheet,
   type Decisions,
   type Wish,
-} from '../../../bookings/booking-sheet.ts';
-import { words } from './words.ts';
+} from '../../../services/bookings/booking-sheet.ts';
+import { words } from './strings.ts';
 
 export interface Requests {
   readonly bookable: Bookable;

@@ -1,8 +1,8 @@
 /** Choosing the places of a joint booking: the selection, its checkboxes and its bar. */
 import { html, nothing, type ReactiveControllerHost, type TemplateResult } from 'lit';
-import type { Bookable } from '../../../bookings/booking-sheet.ts';
-import { partsMax } from '../../../bookings/together.ts';
-import { words } from './words.ts';
+import type { Bookable } from '../../../services/bookings/booking-sheet.ts';
+import { partsMax } from '../../../services/bookings/together.ts';
+import { words } from './strings.ts';
 import { wholeListOf } from '../../../ui/format.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { noReply, type SheetReply } from '../../../base/sheet-reply.ts';
 import { isOverlapping } from '../../../base/time-span.ts';
-import type { Bookable, Wish } from '../../../bookings/booking-sheet.ts';
+import type { Bookable, Wish } from '../../../services/bookings/booking-sheet.ts';
 import {
   closingKey,
   closingOf,
@@ -11,15 +11,15 @@ import {
   questionOf,
   sharedQuestionKey,
   sharesReplies,
-} from '../../../bookings/sign-up.ts';
-import { guestLimits } from '../../../guests/limits.ts';
+} from '../../../services/bookings/sign-up.ts';
+import { guestLimits } from '../../../services/guest-links/limits.ts';
 import { isLate, replyOf } from '../../../guests/members/guest-requests.ts';
 import { ask, askFor, type Question } from '../../../ui/ask.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { setValue, type Edit } from '../../../workspace/model/edits.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 import type { Editing } from '../editing.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 export function replyField({ values: { document } }: Editing): TemplateResult | typeof nothing {
   const question = questionOf(document);

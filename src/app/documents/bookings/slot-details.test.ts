@@ -1,11 +1,11 @@
 /** Follows each descriptive field of a slot, and a sample one, to every place where slots go. */
-import '../../../bookings/sample-slot-value.testing.ts';
+import '../../../services/bookings/sample-slot-value.testing.ts';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { page } from 'vitest/browser';
 import type { DocumentId } from '../../../base/ids.ts';
-import { addBookable, readBookings } from '../../../bookings/booking-sheet.ts';
-import { slotEdits } from '../../../bookings/dated-slots.ts';
-import { slotValueOf, slotValues } from '../../../bookings/slot-values.ts';
+import { addBookable, readBookings } from '../../../services/bookings/booking-sheet.ts';
+import { slotEdits } from '../../../services/bookings/dated-slots.ts';
+import { slotValueOf, slotValues } from '../../../services/bookings/slot-values.ts';
 import { showSheet } from '../../../guests/members/sheet.ts';
 import { addDocument } from '../../../workspace/model/catalogue.ts';
 import { registerFields } from '../../../workspace/model/fields.ts';

@@ -1,12 +1,12 @@
-/** Shows and edits the descriptive fields of a slot (src/bookings/slot-values.ts). */
+/** Shows and edits the descriptive fields of a slot (src/services/bookings/slot-values.ts). */
 import { html, type TemplateResult } from 'lit';
-import { sheetTree, type Bookable } from '../../../bookings/booking-sheet.ts';
-import { slotValueOf, slotValues } from '../../../bookings/slot-values.ts';
+import { sheetTree, type Bookable } from '../../../services/bookings/booking-sheet.ts';
+import { slotValueOf, slotValues } from '../../../services/bookings/slot-values.ts';
 import { setValue } from '../../../workspace/model/edits.ts';
 import { slotValueFields } from '../../../workspace/model/fields.ts';
 import type { TextField } from '../dates/edit-dates.ts';
 import type { Editing } from '../editing.ts';
-import { fieldWords } from '../field-words.ts';
+import { fieldWords } from '../field-strings.ts';
 import { describeShown } from '../shown-fields.ts';
 
 export const slotDetails = (slot: Bookable): TemplateResult[] =>

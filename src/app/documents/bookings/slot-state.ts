@@ -1,9 +1,9 @@
 /** One thing that can be booked: whose its places are, and what became of our wishes. */
 import type { DeviceId } from '../../../base/ids.ts';
-import { forecastOf, undecided } from '../../../bookings/forecast.ts';
-import type { GroupView } from '../../../replica/group/view.ts';
-import type { GroupSession } from '../../session/group-session.ts';
-import { wishWords, type Awaited, type WishWords } from '../../../ui/booking-words.ts';
+import { forecastOf, undecided } from '../../../services/bookings/forecast.ts';
+import type { GroupView } from '../../../replica/raft-group/view.ts';
+import type { GroupSession } from '../../session/raft-group-session.ts';
+import { wishWords, type Awaited, type WishWords } from '../../../ui/booking-strings.ts';
 import {
   confirmedOf,
   deviceOf,
@@ -13,12 +13,12 @@ import {
   type Bookable,
   type BookingSheet,
   type Wish,
-} from '../../../bookings/booking-sheet.ts';
+} from '../../../services/bookings/booking-sheet.ts';
 import { whenOf, formatDate } from '../../../ui/format.ts';
 import { labelOf } from './selection.ts';
 import { isOpen } from '../../../workspace/model/sheet.ts';
 import { overlapsAmong } from '../../../base/time-span.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** Whose a place is. */
 export interface Owner {

@@ -1,4 +1,4 @@
-/** Labels and headings of a booking sheet. What became of a wish is in booking-words.ts. */
+/** Labels and headings of a booking sheet. What became of a wish is in booking-strings.ts. */
 import { type Tag, t, rich } from '../../../ui/messages.ts';
 import { numberOf, wholeListOf } from '../../../ui/format.ts';
 import { nameOf } from '../../../ui/names.ts';

@@ -1,7 +1,7 @@
 import { render } from 'lit';
 import { expect, test } from 'vitest';
-import type { GroupView } from '../../../replica/group/view.ts';
-import type { GroupSession } from '../../session/group-session.ts';
+import type { GroupView } from '../../../replica/raft-group/view.ts';
+import type { GroupSession } from '../../session/raft-group-session.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { givenUpAfterMs, takeOverFrom } from './take-over.ts';
 import { throughMailbox } from './through-mailbox.ts';

@@ -3,16 +3,16 @@
  * from now on, and what taking over has undone.
  */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { GroupView } from '../../../replica/group/view.ts';
+import type { GroupView } from '../../../replica/raft-group/view.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { DeviceId } from '../../../base/ids.ts';
 import { dayOf } from '../../../ui/format.ts';
-import { refusalWords } from '../../../ui/booking-words.ts';
-import type { Bookable } from '../../../bookings/booking-sheet.ts';
-import { words } from './take-over-words.ts';
+import { refusalWords } from '../../../ui/booking-strings.ts';
+import type { Bookable } from '../../../services/bookings/booking-sheet.ts';
+import { words } from './take-over-strings.ts';
 import { ask } from '../../../ui/ask.ts';
 import { tell } from '../../../ui/tell.ts';
-import { nameWords } from '../../../ui/name-words.ts';
+import { nameWords } from '../../../ui/name-strings.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;

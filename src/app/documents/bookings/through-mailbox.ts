@@ -1,8 +1,8 @@
 /** What a mailbox changes for bookings. It carries requests and answers, and has no vote. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { GroupView } from '../../../replica/group/view.ts';
+import type { GroupView } from '../../../replica/raft-group/view.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 export function throughMailbox(
   { mailbox }: Pick<SpaceSession, 'mailbox'>,

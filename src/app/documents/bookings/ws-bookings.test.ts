@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import type { DeviceId, DocumentId } from '../../../base/ids.ts';
-import { closingKey, closingValue, setMemberReply } from '../../../bookings/sign-up.ts';
-import type { GroupView } from '../../../replica/group/view.ts';
-import { addBookable, addWish, readBookings } from '../../../bookings/booking-sheet.ts';
+import { closingKey, closingValue, setMemberReply } from '../../../services/bookings/sign-up.ts';
+import type { GroupView } from '../../../replica/raft-group/view.ts';
+import { addBookable, addWish, readBookings } from '../../../services/bookings/booking-sheet.ts';
 import { datedTitle } from '../../../base/time-span.ts';
 import { addDocument } from '../../../workspace/model/catalogue.ts';
 import { documentHref } from '../../session/route.ts';

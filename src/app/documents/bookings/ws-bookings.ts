@@ -8,7 +8,7 @@ import { customElement, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import type { DeviceId } from '../../../base/ids.ts';
 import type { SheetReply } from '../../../base/sheet-reply.ts';
-import { closingOf, memberReplyOf, setMemberReply } from '../../../bookings/sign-up.ts';
+import { closingOf, memberReplyOf, setMemberReply } from '../../../services/bookings/sign-up.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { descriptionField } from '../description.ts';
 import { addForm } from './add-form.ts';
@@ -27,12 +27,12 @@ import {
   waitingOffers,
 } from './foot.ts';
 import { noPlaceList, refusedGuests, type Miss } from './no-place.ts';
-import { holdersOf, joinButton, joinItems, waitersOf, type Standing } from './people-of-line.ts';
+import { holdersOf, joinButton, joinItems, waitersOf, type Standing } from './people-of-slot.ts';
 import { askBeforeBooking, notesOn, warningsFor } from './sign-up.ts';
 import { conflictsOf } from './take-over.ts';
-import { awaitedOf, noRoomWords, type WishWords } from '../../../ui/booking-words.ts';
-import { conflictsIn } from '../../../bookings/conflicts.ts';
-import { GroupController } from './group-controller.ts';
+import { awaitedOf, noRoomWords, type WishWords } from '../../../ui/booking-strings.ts';
+import { conflictsIn } from '../../../services/bookings/conflicts.ts';
+import { GroupController } from './raft-group-controller.ts';
 import {
   addPlaces,
   addWish,
@@ -48,20 +48,20 @@ import {
   type BookableKind,
   type BookingSheet,
   type Wish,
-} from '../../../bookings/booking-sheet.ts';
+} from '../../../services/bookings/booking-sheet.ts';
 import { briefOf, readersSheet } from './readers-sheet.ts';
 import { Selection, type Chosen } from './selection.ts';
 import { deletedOf } from './deleting.ts';
-import { Wishes, type Line, type OwnWish } from './line.ts';
+import { Wishes, type Line, type OwnWish } from './slot-state.ts';
 import type { Releasable } from '../../people/person-questions.ts';
 import { icons } from '../../../ui/all-icons.ts';
-import type { GroupSession } from '../../session/group-session.ts';
+import type { GroupSession } from '../../session/raft-group-session.ts';
 import { base, hues } from '../../../ui/base.styles.ts';
 import { tell } from '../../../ui/tell.ts';
 import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { documentStyles } from '../../../ui/document.styles.ts';
 import { pendingLine } from '../../people/who-confirms.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-bookings.styles.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { Directory } from '../../../workspace/model/people.ts';
@@ -71,7 +71,7 @@ import { DocumentScreen } from '../document-screen.ts';
 import type { Edit } from '../../../workspace/model/edits.ts';
 import { items, sheetOf } from './items.ts';
 import '../../people/ws-avatar.ts';
-import { menuWords } from '../../../ui/menu-words.ts';
+import { menuWords } from '../../../ui/menu-strings.ts';
 import { inGroup } from '../../../ui/ws-menu.ts';
 import { editItems, takeCalendars } from '../dates/dates.ts';
 import { nameOfConfirmer } from './confirming-device.ts';

@@ -7,7 +7,7 @@ import { Temporal } from 'temporal-polyfill';
 import { weekdayName } from '../../../ui/wall-dates.ts';
 import type { Weekdays, WrittenDay } from './grammar/parts.ts';
 import { DateError } from './series.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 type Day = Temporal.PlainDate;
 /** Which of the two numbers in `3/4` is the day. */

@@ -3,7 +3,7 @@ import ICAL from 'ical.js';
 import { Temporal } from 'temporal-polyfill';
 import { WINDOWS_TO_IANA_MAP } from 'windows-iana';
 import { DateError } from './series.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** A DATE or DATE-TIME value (RFC 5545, 3.3.4 and 3.3.5). */
 export interface CalendarTime {

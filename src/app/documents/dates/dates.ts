@@ -8,8 +8,8 @@ import type { DatesAnswer, DatesRequest } from './ws-dates.ts';
 import { scopesOf, type Scheduled } from './scopes.ts';
 import type { EditRequest } from './edit-dates.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
-import { frameWords } from '../../session/frame-words.ts';
-import { words } from '../editing-words.ts';
+import { frameWords } from '../../session/frame-strings.ts';
+import { words } from '../editing-strings.ts';
 
 export function reportUnloaded(host: HTMLElement, error: unknown): void {
   console.error(error);

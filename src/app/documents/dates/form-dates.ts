@@ -2,7 +2,7 @@
 import type { Dated } from '../../../base/time-span.ts';
 import { cleanTitle } from '../../../base/values.ts';
 import { DateError, datesMax, expandSeries, spanOver, type Series } from './series.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 export type Form = Series & { readonly label: string; readonly places: number; readonly endDay: string };
 

@@ -2,7 +2,7 @@
 import type { Parts, WrittenTime } from './grammar/parts.ts';
 import type { DayPart } from './grammar/vocabulary.ts';
 import { DateError } from './series.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 export type HalfDay = 'am' | 'pm';
 

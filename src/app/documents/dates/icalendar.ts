@@ -5,12 +5,12 @@ import { calendarSequence } from '../../../base/calendar-sequence.ts';
 import { wallTime, type Dated, type TimeSpan, groupDuplicates } from '../../../base/time-span.ts';
 import { cleanTitle } from '../../../base/values.ts';
 import { DateError, datesMax } from './series.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { CalendarZones } from './calendar-zones.ts';
 import { occurrencesOf } from './recurrence.ts';
 import type { Reading } from './parse.ts';
-import { nameWords } from '../../../ui/name-words.ts';
-import { quoted } from '../../../ui/quote-words.ts';
+import { nameWords } from '../../../ui/name-strings.ts';
+import { quoted } from '../../../ui/quote-strings.ts';
 
 export interface CalendarEvent extends TimeSpan {
   /** The same in every file, so that a calendar updates the event instead of adding it again. */

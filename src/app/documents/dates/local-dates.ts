@@ -7,9 +7,9 @@ import {
   type TimeSpan,
   viewerZone,
 } from '../../../base/time-span.ts';
-import { spanWords } from '../../../ui/span-words.ts';
+import { spanWords } from '../../../ui/span-strings.ts';
 import { showsStoredForm, dayText, clockText, withLocalDates } from '../../../ui/wall-dates.ts';
-import { nameWords } from '../../../ui/name-words.ts';
+import { nameWords } from '../../../ui/name-strings.ts';
 
 export interface ShownSpan {
   /** `2027-01-02` */

@@ -8,7 +8,7 @@ import { placeOf, scan, type Scan } from './grammar/scan.ts';
 import type { HalfDay, OpenHours } from './hours.ts';
 import { phraseOf, spansOf, type Phrase, type Setting } from './phrase.ts';
 import { DateError, datesMax, type Series } from './series.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { ZoneError } from './written-zone.ts';
 
 /** A date such as `3/4`, which could be two days. */

@@ -9,7 +9,7 @@ import type { Dated } from '../../../base/time-span.ts';
 import { cleanTitle } from '../../../base/values.ts';
 import { timeOf, type CalendarTime, type CalendarZones } from './calendar-zones.ts';
 import { DateError, datesMax, spanOf } from './series.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /**
  * ical.js searches for ever if a rule has no next date, such as daily on 30 February. It calls this

@@ -1,7 +1,7 @@
 /** A series is not stored. It is the later items of the same name, so it also holds for imported and older dates. */
 import type { OpId } from '../../../crdt/context.ts';
 import { wallTime, type Dated } from '../../../base/time-span.ts';
-import { words } from './scope-words.ts';
+import { words } from './scope-strings.ts';
 import { dayText, clockText } from '../../../ui/wall-dates.ts';
 
 export interface Scheduled {

@@ -2,7 +2,7 @@
 import { Temporal } from 'temporal-polyfill';
 import type { TimeSpan } from '../../../base/time-span.ts';
 import { columnOfWeekday } from '../../../ui/wall-dates.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** Input that names no dates. The message is for the person who wrote it. */
 export class DateError extends Error {

@@ -4,7 +4,7 @@ import { lexicons } from './grammar/lexicon.ts';
 import type { Parts } from './grammar/parts.ts';
 import { zoneOfCity } from './grammar/zones.ts';
 import { DateError } from './series.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** The line names a zone that is not the chosen one, and not clearly another. */
 export class ZoneError extends DateError {

@@ -20,7 +20,7 @@ import {
 import type { DateOrder } from './calendar-days.ts';
 import { orderIn, parseDates, parseSentence, type OpenOrder, type Reading, type Sentence } from './parse.ts';
 import { DateError, todayIn, weekdayOf, weekOf, repeats as allRepeats } from './series.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import type { HalfDay } from './hours.ts';
 import { localTitle } from './local-dates.ts';
 import { keyed } from 'lit/directives/keyed.js';
@@ -29,7 +29,7 @@ import { listOf, formatDate } from '../../../ui/format.ts';
 import { datesOf, type Form } from './form-dates.ts';
 import { styles } from './ws-dates.styles.ts';
 import { columnOfWeekday, dayText, weekdayName } from '../../../ui/wall-dates.ts';
-import { quoted } from '../../../ui/quote-words.ts';
+import { quoted } from '../../../ui/quote-strings.ts';
 
 /** With neither, the dialog begins with an empty form. */
 export interface DatesInput {

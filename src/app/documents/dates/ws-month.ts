@@ -4,7 +4,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { Temporal } from 'temporal-polyfill';
 import { base } from '../../../ui/base.styles.ts';
 import { weekOf } from './series.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { columnOfWeekday, dayText } from '../../../ui/wall-dates.ts';
 
 const steps: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -7, ArrowDown: 7 };

@@ -4,7 +4,7 @@ import { exportedMarkdown } from '../../../space/pages/shown-markdown.ts';
 import { pageViewOf } from '../../../workspace/text/shown-text.ts';
 import { type Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import { copyMark } from './words.ts';
+import { copyMark } from './strings.ts';
 
 export function begin(): void {
   // With a caret, and nothing else.

@@ -1,6 +1,6 @@
 /** *Answer for someone…*, for a person who has phoned. */
 import { html } from 'lit';
-import type { GuestAnswer, GuestReply } from '../../../guests/answer.ts';
+import type { GuestAnswer, GuestReply } from '../../../services/guest-links/answer.ts';
 import { itemOf } from '../../../guests/members/items.ts';
 import { answerFor, enteredAs } from '../../../guests/members/on-behalf.ts';
 import { askFor } from '../../../ui/ask.ts';
@@ -8,10 +8,10 @@ import { tell } from '../../../ui/tell.ts';
 import type { Edit } from '../../../workspace/model/edits.ts';
 import { isDatePoll, readPoll, type Answer } from '../../../workspace/model/poll.ts';
 import { shownTitle } from '../dates/local-dates.ts';
-import { words as editingWords } from '../editing-words.ts';
+import { words as editingWords } from '../editing-strings.ts';
 import type { Editing } from '../editing.ts';
 import { checkName, entryOf, nameIn, targetOf, theirNameField } from '../for-someone.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 export async function answerForSomeone(host: HTMLElement, editing: Editing): Promise<void> {
   const poll = readPoll(editing.values.document);

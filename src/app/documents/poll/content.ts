@@ -11,8 +11,8 @@ import { pollAsMarkdown, pollTables, pollAsGrid } from '../../../workspace/expor
 import { answerFields, searchable } from '../../../workspace/model/fields.ts';
 import { shownTitle, fullTitle } from '../dates/local-dates.ts';
 import type { Upcoming } from '../kind.ts';
-import { words } from './words.ts';
-import { fieldWords } from '../field-words.ts';
+import { words } from './strings.ts';
+import { fieldWords } from '../field-strings.ts';
 import { shownCell, shownFields } from '../shown-fields.ts';
 
 export { items } from './items.ts';

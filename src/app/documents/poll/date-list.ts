@@ -9,7 +9,7 @@ import { dayText } from '../../../ui/wall-dates.ts';
 import { bestOf, replies, scoreOf, type Reply, type Respondent } from '../../../workspace/model/date-poll.ts';
 import type { Answer } from '../../../workspace/model/poll.ts';
 import { showSpan, shownTitle } from '../dates/local-dates.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 export interface DateRows {
   /** In the order of their dates. */

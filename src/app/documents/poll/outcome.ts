@@ -7,7 +7,7 @@ import { downloadCalendar, reportUnloaded } from '../dates/dates.ts';
 import type { Editing } from '../editing.ts';
 import type { Closing, Respondent } from '../../../workspace/model/date-poll.ts';
 import type { Answer } from '../../../workspace/model/poll.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { shownTitle } from '../dates/local-dates.ts';
 import { nameOf } from '../../../ui/names.ts';
 

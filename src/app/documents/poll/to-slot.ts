@@ -2,9 +2,9 @@
 import { html } from 'lit';
 import { toHex, utf8 } from '../../../base/bytes.ts';
 import type { DocumentId } from '../../../base/ids.ts';
-import { placesMax } from '../../../bookings/booking-sheet.ts';
-import { setOfflineSignUp } from '../../../bookings/held-tickets.ts';
-import { nobleCrypto } from '../../../sync/crypto.ts';
+import { placesMax } from '../../../services/bookings/booking-sheet.ts';
+import { setOfflineSignUp } from '../../../services/bookings/held-tickets.ts';
+import { nobleCrypto } from '../../../base/crypto.ts';
 import { askFor } from '../../../ui/ask.ts';
 import { spanText, type Dated } from '../../../base/time-span.ts';
 import { documentHref } from '../../session/route.ts';
@@ -13,7 +13,7 @@ import { items } from '../bookings/items.ts';
 import { kinds } from '../by-kind.ts';
 import { addDocument, readCatalogue, restoreDocument } from '../../../workspace/model/catalogue.ts';
 import { editingOf, type Editing } from '../editing.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { withLocalDates } from '../../../ui/wall-dates.ts';
 
 export async function makeSlot(poll: Editing, when: Dated): Promise<void> {

@@ -12,7 +12,7 @@ import { bundled } from '../../../ui/bundles.ts';
 import { documentStyles } from '../../../ui/document.styles.ts';
 import { draftField } from '../../../ui/field.ts';
 import { nameOf } from '../../../ui/names.ts';
-import { menuWords } from '../../../ui/menu-words.ts';
+import { menuWords } from '../../../ui/menu-strings.ts';
 import { inGroup, type MenuItem } from '../../../ui/ws-menu.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { PersonRef } from '../../../workspace/model/people.ts';
@@ -55,13 +55,13 @@ import {
   type Poll,
   type RuleChange,
 } from '../../../workspace/model/poll.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { styles } from './ws-poll.styles.ts';
 import '../../people/ws-avatar.ts';
 import { storeDraft } from '../../../ui/drafts.ts';
 import { formerDateOf, moveDate } from './move-date.ts';
 import type { DatesInput } from '../dates/ws-dates.ts';
-import { ruleWords } from './rule-words.ts';
+import { ruleWords } from './rule-strings.ts';
 import { ruleNotice } from './rule-notices.ts';
 import { wholeListOf } from '../../../ui/format.ts';
 import { fullTitle, recordedTitle } from '../dates/local-dates.ts';

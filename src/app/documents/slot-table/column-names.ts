@@ -1,5 +1,5 @@
 /** What people call the columns of a table of slots, beside the names that all tables share (../table-layout.ts). */
-import { mapSlotValues } from '../../../bookings/slot-values.ts';
+import { mapSlotValues } from '../../../services/bookings/slot-values.ts';
 
 const names = {
   title:

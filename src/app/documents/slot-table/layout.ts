@@ -10,7 +10,7 @@ import {
 } from '../table-layout.ts';
 import { plainName, slotRoleOfName } from './column-names.ts';
 import { isDate, isTime } from './times.ts';
-import { slotValues } from '../../../bookings/slot-values.ts';
+import { slotValues } from '../../../services/bookings/slot-values.ts';
 
 const sampleRows = 20;
 /** The roles that a poll lacks. */

@@ -1,7 +1,7 @@
 /** One plan of shifts, as a spreadsheet of each locale saves it. */
 import { describe, expect, test } from 'vitest';
 import { generateXlsxFileSync } from 'write-excel-file/sync';
-import { readExcel } from '../../intake/formats/excel.ts';
+import { readExcel } from '../../import/formats/excel.ts';
 import { locales, messageIn } from '../dates/phrases/locales.testing.ts';
 import { rowsOfFile } from '../list.ts';
 import type { Layout } from '../table-layout.ts';

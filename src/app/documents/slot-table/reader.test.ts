@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { generateXlsxFileSync } from 'write-excel-file/sync';
-import { readExcel } from '../../intake/formats/excel.ts';
+import { readExcel } from '../../import/formats/excel.ts';
 import { readCalendar } from '../dates/icalendar.ts';
 import { readText, rowsOfFile } from '../list.ts';
 import type { Layout } from '../table-layout.ts';

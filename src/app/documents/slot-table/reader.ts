@@ -8,10 +8,10 @@ import type { Question, TableReader } from '../table-reader.ts';
 import type { ParsedRows } from '../table-rows.ts';
 import { guessSlotLayout, roleByName } from './layout.ts';
 import { TableTimes, type TimeCells } from './times.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 import { frameOf, placesIn } from '../table-list.ts';
-import { mapSlotValues, readSlotValues, type SlotValues } from '../../../bookings/slot-values.ts';
-import { fieldWords } from '../field-words.ts';
+import { mapSlotValues, readSlotValues, type SlotValues } from '../../../services/bookings/slot-values.ts';
+import { fieldWords } from '../field-strings.ts';
 
 const problemsShownMax = 5;
 

@@ -9,7 +9,7 @@ import { hoursOf, type HalfDay, type Hours } from '../dates/hours.ts';
 import { orderAmong } from '../dates/parse.ts';
 import { DateError, spanOver, todayIn } from '../dates/series.ts';
 import { inWrittenZone } from '../dates/written-zone.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 export type TimeCells = Readonly<Record<'date' | 'start' | 'end', string>>;
 

@@ -1,19 +1,19 @@
 /** Adds the items of a list to a sheet or a poll, with their dates. Both return sentences for the person. */
 import type { DocumentId } from '../../../base/ids.ts';
 import { resourcesMax } from '../../../base/limits.ts';
-import { addBookable, readBookings } from '../../../bookings/booking-sheet.ts';
-import { fitOf, slotEdits } from '../../../bookings/dated-slots.ts';
+import { addBookable, readBookings } from '../../../services/bookings/booking-sheet.ts';
+import { fitOf, slotEdits } from '../../../services/bookings/dated-slots.ts';
 import { identityOf, type Dated } from '../../../base/time-span.ts';
 import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { addAnswer, readPoll, setSeveral } from '../../../workspace/model/poll.ts';
 import { resourcesUsed } from '../../../workspace/model/sheet.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import { words as sheetWords } from '../bookings/words.ts';
+import { words as sheetWords } from '../bookings/strings.ts';
 import { addAll, type Progress } from '../document-writer.ts';
 import type { Seat } from '../incoming.ts';
 import type { ListItem } from '../list.ts';
-import { words } from './words.ts';
-import { pickSlotValues } from '../../../bookings/slot-values.ts';
+import { words } from './strings.ts';
+import { pickSlotValues } from '../../../services/bookings/slot-values.ts';
 
 interface Target {
   readonly session: SpaceSession;

@@ -3,7 +3,7 @@
  * that it is there, and a click on the sign shows it.
  */
 import { WidgetType, type EditorView } from '@codemirror/view';
-import { contentWords } from '../content-words.ts';
+import { contentWords } from '../content-strings.ts';
 
 class Aside extends WidgetType {
   readonly #words: string;

@@ -31,7 +31,7 @@ import { drawCellMarks, mirrorField } from './cell-marks.ts';
 import { CellSelection, copiedCells } from './cell-selection.ts';
 import { changeOfField, CaretText, asCell, contentOfField, inOneCell, typedInCell } from './cell-text.ts';
 import { caretCell, elementOfCell, ordersField, redrawAround } from './tables.ts';
-import { contentWords } from '../content-words.ts';
+import { contentWords } from '../content-strings.ts';
 
 /** The scope of key bindings that also work in a cell. */
 export const cellKeys = 'cell';

@@ -3,8 +3,8 @@ import { Facet, StateEffect, type Extension } from '@codemirror/state';
 import { ViewPlugin, WidgetType, type EditorView } from '@codemirror/view';
 import type { DocumentId } from '../../../base/ids.ts';
 import { isLong } from '../../images/image-info.ts';
-import type { ImageShelf } from '../../images/image-shelf.ts';
-import { contentWords } from '../content-words.ts';
+import type { ImageShelf } from '../../images/image-store.ts';
+import { contentWords } from '../content-strings.ts';
 
 /** Where the pictures of the page are. */
 const shelves = Facet.define<ImageShelf, ImageShelf | undefined>({ combine: values => values[0] });

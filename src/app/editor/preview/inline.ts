@@ -5,7 +5,7 @@
  */
 import type { SyntaxNode } from '@lezer/common';
 import type { DocumentId } from '../../../base/ids.ts';
-import { imageIdOf } from '../../images/image-shelf.ts';
+import { imageIdOf } from '../../images/image-store.ts';
 import { fileIdIn } from '../../../space/files/address.ts';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
 import { safeHref } from '../../../workspace/export/safe-href.ts';

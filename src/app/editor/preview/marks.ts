@@ -24,14 +24,14 @@ import { shownInline } from '../../../workspace/text/shown-text.ts';
 import { letterOf } from '../../../workspace/text/syntax/entities.ts';
 import { footnoteName } from '../../../workspace/text/syntax/footnotes.ts';
 import { definitionsOf, targetOf, type Definitions } from '../../../workspace/text/syntax/link-targets.ts';
-import { imageIdOf } from '../../images/image-shelf.ts';
+import { imageIdOf } from '../../images/image-store.ts';
 import { fileIdIn } from '../../../space/files/address.ts';
 import type { Stretch } from '../../../space/codemirror/composition.ts';
 import { Bullet, ListCount, bulletOf } from './bullets.ts';
 import { FileWidget } from './files.ts';
 import { imageArrived, imageOf } from './images.ts';
 import { touchedRanges } from './touch.ts';
-import { contentWords } from '../content-words.ts';
+import { contentWords } from '../content-strings.ts';
 
 class Sign extends WidgetType {
   readonly #class: string;

@@ -2,7 +2,7 @@ import { EditorView } from '@codemirror/view';
 import { afterEach, describe, expect, test } from 'vitest';
 import { userEvent } from 'vitest/browser';
 import '../../../ui/tokens.css';
-import { imageIdFor } from '../../images/image-shelf.ts';
+import { imageIdFor } from '../../images/image-store.ts';
 import { PlainPage } from '../../testing/plain-page.ts';
 import { PlainSession, PlainValues } from '../../testing/plain-session.ts';
 import { openEditor } from '../editor.ts';

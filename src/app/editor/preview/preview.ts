@@ -1,7 +1,7 @@
 /** Shows Markdown in its formatted form while people write. */
 import type { Extension } from '@codemirror/state';
 import { clipboardEntrance } from '../clipboard-entrance.ts';
-import type { PictureTaker } from '../../images/shelved.ts';
+import type { PictureTaker } from '../../images/store-picture.ts';
 import { lineMoves } from '../transfer/move-lines.ts';
 import { transfer } from '../transfer/transfer.ts';
 import { caretOverSyntax } from './hidden-syntax.ts';
@@ -19,7 +19,7 @@ import { cellEditor } from './cell-editor.ts';
 /** @public Used through `load.editor`, which knip cannot follow. */
 export { titleLine } from '../title-line.ts';
 
-export { ImageShelf } from '../../images/image-shelf.ts';
+export { ImageShelf } from '../../images/image-store.ts';
 
 /** Draws Markdown in its formatted form. */
 export const preview: Extension = [

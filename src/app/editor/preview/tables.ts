@@ -37,7 +37,7 @@ import { goTo } from '../table-edits.ts';
 import { asideOf } from './asides.ts';
 import { TableDom } from './table-dom.ts';
 import { touchedRanges } from './touch.ts';
-import { contentWords } from '../content-words.ts';
+import { contentWords } from '../content-strings.ts';
 
 /** A larger table is shown as its text, because all of a drawn one is laid out. */
 const unitsMax = 60_000;

@@ -6,7 +6,7 @@ import { afterEach, expect, test } from 'vitest';
 import { userEvent } from 'vitest/browser';
 import '../../../ui/tokens.css';
 import { accessibilityFaults } from '../../testing/axe.ts';
-import { imageIdFor } from '../../images/image-shelf.ts';
+import { imageIdFor } from '../../images/image-store.ts';
 import { PlainPage } from '../../testing/plain-page.ts';
 import { PlainSession, PlainValues } from '../../testing/plain-session.ts';
 import { openEditor } from '../editor.ts';

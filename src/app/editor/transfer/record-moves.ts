@@ -2,7 +2,7 @@
 import { Annotation, type Transaction } from '@codemirror/state';
 import type { OpId } from '../../../crdt/context.ts';
 import type { TextChange } from '../../../crdt/text/messages.ts';
-import { shownPlaces } from '../../../crdt/text/shown-places.ts';
+import { shownPlaces } from '../../../crdt/text/shown-positions.ts';
 import type { Text } from '../../../crdt/text/text.ts';
 import type { TextTransaction } from '../../../crdt/undo/text-transaction.ts';
 import type { Stretch } from '../../../space/codemirror/composition.ts';

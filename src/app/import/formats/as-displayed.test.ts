@@ -2,7 +2,7 @@ import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { readExcel } from './excel.ts';
 import { readWord } from './word.ts';
-import { flawSentence } from '../words.ts';
+import { flawSentence } from '../strings.ts';
 
 const zip = (parts: Record<string, string>) =>
   zipSync(Object.fromEntries(Object.entries(parts).map(([path, xml]) => [path, strToU8(xml)])));

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { toHex } from '../../../base/bytes.ts';
 import { contentOf } from '../../documents/by-kind.ts';
 import { readCatalogue } from '../../../workspace/model/catalogue.ts';
-import { exportSpace } from '../../files/exports.ts';
+import { exportSpace } from '../../export/exports.ts';
 import { PlainSession } from '../../testing/plain-session.ts';
 import { Delivery } from '../delivery.ts';
 

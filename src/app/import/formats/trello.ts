@@ -4,7 +4,7 @@ import type { BoardContent, Flaw, IncomingCard } from '../../documents/incoming.
 import { listOf, textOf, textsOf, valuesOf, type Values } from '../../documents/json-values.ts';
 import { literal } from '../../../workspace/export/literal.ts';
 import { safeHref } from '../../../workspace/export/safe-href.ts';
-import type { Labels } from '../label-words.ts';
+import type { Labels } from '../label-strings.ts';
 
 export const isTrello = (json: Values): boolean =>
   Array.isArray(json.lists) && Array.isArray(json.cards) && json.peerloom === undefined;

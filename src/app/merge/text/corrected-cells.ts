@@ -6,7 +6,7 @@ import type { DocumentId } from '../../../base/ids.ts';
 import { opKey } from '../../../crdt/context.ts';
 import { readReview } from '../../../workspace/model/review.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import { displacedIn, reviewDisplaced } from '../../tables/displaced-words.ts';
+import { displacedIn, reviewDisplaced } from '../../tables/displaced-text.ts';
 import { after, areConcurrent, charactersOf, isBlank, isIn, split, splitCells, type Char } from './weave.ts';
 
 /** The letters around `typed` that its author saw, and that were deleted only with their cell's `pipe`. */

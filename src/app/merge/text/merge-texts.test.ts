@@ -21,7 +21,7 @@ import { cellIn, tableIn, textsIn } from '../../editor/table-cells.ts';
 import * as tables from '../../editor/table-edits.ts';
 import { taskKeys } from '../../editor/tasks.ts';
 import type { PageSession } from '../../session/document-session.ts';
-import { joinDisplaced } from '../../tables/displaced-words.ts';
+import { joinDisplaced } from '../../tables/displaced-text.ts';
 import { revertEdit } from '../../tables/undo.ts';
 import { twoDevices } from '../../testing/two-devices.ts';
 import { openConflicts, resolveConflict } from '../conflicts.ts';

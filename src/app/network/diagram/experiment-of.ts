@@ -5,9 +5,9 @@
  * A tab knows its own links only. Between the others the Lab has every link whole, and what comes of
  * it there is a play of its own. Pure.
  */
-import type { Experiment, Step } from '../../../experiment/experiment.ts';
-import { devicesMax, nameMax, stepsMax } from '../../../experiment/read-experiment.ts';
-import type { Recording } from '../../../experiment/recording.ts';
+import type { Experiment, Step } from '../../../recording/experiment.ts';
+import { devicesMax, nameMax, stepsMax } from '../../../recording/read-experiment.ts';
+import type { Recording } from '../../../recording/recording.ts';
 
 /** Until then the devices of an experiment meet, and one of them leads. */
 const metMs = 4000;

@@ -1,9 +1,9 @@
 /** What the cores of this tab said, as events on the Loom's threads. Pure. */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { Traced } from '../../../base/trace.ts';
-import type { DeviceIndex } from '../../../experiment/experiment.ts';
-import type { Knot, KnotKind } from '../../../experiment/recording.ts';
-import { words as sentences } from './words.ts';
+import type { DeviceIndex } from '../../../recording/experiment.ts';
+import type { Knot, KnotKind } from '../../../recording/recording.ts';
+import { words as sentences } from './strings.ts';
 import { nameOf } from '../../../ui/names.ts';
 
 /** A stretch of typing is one event, and not one for each letter. */

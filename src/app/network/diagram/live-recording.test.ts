@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { readExperiment } from '../../../experiment/read-experiment.ts';
+import { readExperiment } from '../../../recording/read-experiment.ts';
 import { encodeGossip } from '../../../membership/codec.ts';
 import { encodeSyncMessage } from '../../../sync/messages.ts';
 import { PlainSession } from '../../testing/plain-session.ts';

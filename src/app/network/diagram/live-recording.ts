@@ -7,9 +7,9 @@
  * is heard from there later, and as lost after three seconds of silence.
  */
 import type { ReplicaId } from '../../../base/ids.ts';
-import type { DeviceIndex } from '../../../experiment/experiment.ts';
-import type { Fault, Knot, Knowledge, Message, Recording } from '../../../experiment/recording.ts';
-import { saidIn } from '../../../experiment/message-words.ts';
+import type { DeviceIndex } from '../../../recording/experiment.ts';
+import type { Fault, Knot, Knowledge, Message, Recording } from '../../../recording/recording.ts';
+import { saidIn } from '../../../recording/message-strings.ts';
 import { nameOf } from '../../../ui/names.ts';
 import type { LastMinute } from '../../session/network-session.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
@@ -17,7 +17,7 @@ import { leaderOf } from '../panes/leads.ts';
 import { knotsIn } from './knots.ts';
 import { lineTo, stateAt, type LineChange } from './lines.ts';
 import { tapedMs } from '../../session/tape.ts';
-import { words as sentences } from './words.ts';
+import { words as sentences } from './strings.ts';
 import { englishName } from '../../../base/stored-names.ts';
 
 /** As in the Lab. */

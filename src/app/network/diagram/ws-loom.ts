@@ -4,13 +4,13 @@
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { linkTo, notPlayed } from '../../../experiment/link.ts';
-import type { MessageKind, Recording } from '../../../experiment/recording.ts';
-import { shivizLog } from '../../../experiment/shiviz.ts';
-import '../../../loom/lab-events.ts';
-import '../../../loom/lab-loom.ts';
-import { Related } from '../../../loom/related.ts';
-import { Timeline, type Happening } from '../../../loom/timeline.ts';
+import { linkTo, notPlayed } from '../../../recording/link.ts';
+import type { MessageKind, Recording } from '../../../recording/recording.ts';
+import { shivizLog } from '../../../recording/shiviz.ts';
+import '../../../recording/diagram/lab-events.ts';
+import '../../../recording/diagram/lab-loom.ts';
+import { Related } from '../../../recording/diagram/related.ts';
+import { Timeline, type Happening } from '../../../recording/diagram/timeline.ts';
 import { saveFile } from '../../../ui/save-file.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { base } from '../../../ui/base.styles.ts';
@@ -18,7 +18,7 @@ import { keysFirst } from '../../../ui/keys-first.ts';
 import { experimentOf, momentOf } from './experiment-of.ts';
 import { LiveRecorder } from './live-recording.ts';
 import { styles } from './ws-loom.styles.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 /** To read and draw a full minute takes 30 ms on a busy machine (8,000 messages, 7 peers). */
 const everyMs = 1000;

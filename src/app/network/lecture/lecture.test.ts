@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { beforeEach, expect, test } from 'vitest';
 import type { ReplicaId } from '../../../base/ids.ts';
-import { readHallWord, type HallWord } from '../../session/hall-word.ts';
+import { readHallWord, type HallWord } from '../../session/lecture-state.ts';
 import { replica } from '../../testing/plain-status.ts';
-import { Hall } from './hall.ts';
+import { Hall } from './lecture.ts';
 
 /** Everybody hears everybody whose valve and whose own let it through. */
 class Room {

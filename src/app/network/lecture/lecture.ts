@@ -15,7 +15,7 @@
  * Pure: what others say and the time come in through the port. Call `look` when either has changed.
  */
 import type { ReplicaId } from '../../../base/ids.ts';
-import type { HallWord, Parting } from '../../session/hall-word.ts';
+import type { HallWord, Parting } from '../../session/lecture-state.ts';
 
 export interface HallPort {
   nowMs(): number;

@@ -3,7 +3,7 @@
  * heard, so their places are remembered until they are. Pure.
  */
 import type { ReplicaId } from '../../../base/ids.ts';
-import type { HallWord, Parting } from '../../session/hall-word.ts';
+import type { HallWord, Parting } from '../../session/lecture-state.ts';
 import type { Person } from '../../session/space-session.ts';
 import type { Profile } from '../../../replica/peers/profile.ts';
 

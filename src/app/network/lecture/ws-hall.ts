@@ -6,17 +6,17 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
 import type { ReplicaId } from '../../../base/ids.ts';
-import { readHallWords, rowsMax } from '../../session/hall-word.ts';
+import { readHallWords, rowsMax } from '../../session/lecture-state.ts';
 import { nameOf } from '../../../ui/names.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { base } from '../../../ui/base.styles.ts';
 import { Following } from '../../../ui/following.ts';
-import { Hall } from './hall.ts';
+import { Hall } from './lecture.ts';
 import { countdown } from './room.ts';
 import { styles } from './ws-hall.styles.ts';
 import './ws-wall.ts';
 import type { WsWall } from './ws-wall.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 const lookEveryMs = 250;
 

@@ -4,7 +4,7 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { readHallWords } from '../../session/hall-word.ts';
+import { readHallWords } from '../../session/lecture-state.ts';
 import type { ReplicaId } from '../../../base/ids.ts';
 import '../../people/ws-avatar.ts';
 import { nameOf } from '../../../ui/names.ts';
@@ -13,11 +13,11 @@ import type { SpaceSession } from '../../session/space-session.ts';
 import { icons } from '../../../ui/all-icons.ts';
 import { base } from '../../../ui/base.styles.ts';
 import { tell } from '../../../ui/tell.ts';
-import type { Hall } from './hall.ts';
+import type { Hall } from './lecture.ts';
 import { countdown, placesIn, rowsOf, writtenSince, type Attendee } from './room.ts';
 import { styles } from './ws-wall.styles.ts';
 import { showModal } from '../../../ui/back.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 const lookEveryMs = 500;
 const lengths = [

@@ -2,10 +2,10 @@
 import { css, html, type TemplateResult } from 'lit';
 import { nameOf } from '../../../ui/names.ts';
 import { pendingLine, whoConfirmsButton } from '../../people/who-confirms.ts';
-import { groupSentence, roleWords } from '../network-words.ts';
+import { groupSentence, roleWords } from '../network-strings.ts';
 import { leaderOf } from './leads.ts';
 import { peersOf, profileOf, type Pane, type Watched } from './pane.ts';
-import { words } from '../view-words.ts';
+import { words } from '../view-strings.ts';
 
 function draw({ session, view }: Watched): TemplateResult {
   if (session.isReader) return html`<p class="empty">${words.readerTakesNo}</p>`;

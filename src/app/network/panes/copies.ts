@@ -7,10 +7,10 @@ import type { ReplicaId } from '../../../base/ids.ts';
 import { initialsOf, nameOf } from '../../../ui/names.ts';
 import { hueClass } from '../../../base/hue-class.ts';
 import { logsOf } from '../logs.ts';
-import { copyWords } from '../network-words.ts';
+import { copyWords } from '../network-strings.ts';
 import '../ws-weave.ts';
 import { peersOf, personOf, profileOf, type Pane, type Watched } from './pane.ts';
-import { words } from '../view-words.ts';
+import { words } from '../view-strings.ts';
 
 function draw({ view, sample: { reading, status } }: Watched): TemplateResult {
   const { logs, more } = logsOf(reading);

@@ -2,7 +2,7 @@
 import { css, html } from 'lit';
 import { preload } from '../../chunks.ts';
 import type { Pane } from './pane.ts';
-import { words } from '../view-words.ts';
+import { words } from '../view-strings.ts';
 
 export const loom: Pane = {
   column: 1,

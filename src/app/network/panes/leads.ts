@@ -1,6 +1,6 @@
 /** Who leads the group that decides, as far as this tab knows. */
 import type { ReplicaId } from '../../../base/ids.ts';
-import type { GroupStanding } from '../../../replica/group/view.ts';
+import type { GroupStanding } from '../../../replica/raft-group/view.ts';
 import type { PeerStatus } from '../../../replica/status.ts';
 
 /** One at most: a tab that left said so before, and if two claim to lead, the later term counts. */

@@ -10,11 +10,11 @@ import { nameOf } from '../../../ui/names.ts';
 import { tell } from '../../../ui/tell.ts';
 import '../../../ui/ws-switch.ts';
 import type { WsSwitch } from '../../../ui/ws-switch.ts';
-import { bytesOf, linkWords } from '../network-words.ts';
+import { bytesOf, linkWords } from '../network-strings.ts';
 import '../ws-phi.ts';
 import { peersOf, profileOf, roundTripOf, type Pane, type Watched } from './pane.ts';
 import { numberOf, wholeDuration } from '../../../ui/format.ts';
-import { words } from '../view-words.ts';
+import { words } from '../view-strings.ts';
 
 const delaysMs = [0, 50, 200, 1000, 3000];
 

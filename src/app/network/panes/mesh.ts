@@ -6,12 +6,12 @@ import { nameOf } from '../../../ui/names.ts';
 import { tell } from '../../../ui/tell.ts';
 import '../../../ui/ws-switch.ts';
 import type { WsSwitch } from '../../../ui/ws-switch.ts';
-import { mapLabel, stateOf, meshSentence } from '../network-words.ts';
+import { mapLabel, stateOf, meshSentence } from '../network-strings.ts';
 import '../ws-mesh.ts';
 import type { MeshNode } from '../ws-mesh.ts';
 import { leaderOf } from './leads.ts';
 import { profileOf, roundTripOf, type Pane, type Watched } from './pane.ts';
-import { words } from '../view-words.ts';
+import { words } from '../view-strings.ts';
 
 const sentenceOf = ({ view: { status }, sample }: Watched): string =>
   meshSentence(

@@ -7,7 +7,7 @@ import type { Profile } from '../../../replica/peers/profile.ts';
 import { numberOf, duration } from '../../../ui/format.ts';
 import type { SessionView } from '../../session/session-controller.ts';
 import type { NetworkSample } from '../network-controller.ts';
-import { words } from '../../../ui/format-words.ts';
+import { words } from '../../../ui/format-strings.ts';
 
 export interface Watched {
   readonly session: SpaceSession;

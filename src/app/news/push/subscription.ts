@@ -1,12 +1,12 @@
 /** This browser's push subscription, and the bells that are made from it. */
 import { fromBase64Url, toBase64Url } from '../../../base/bytes.ts';
-import { bellDays, sealBell, type Bell } from '../../../push/bell.ts';
-import { postBell, pushKeysOf, type PushKeys, type ServiceOutcome } from '../../../push/client.ts';
-import { encrypt } from '../../../push/encryption.ts';
+import { bellDays, sealBell, type Bell } from '../../../services/push/bell.ts';
+import { postBell, pushKeysOf, type PushKeys, type ServiceOutcome } from '../../../services/push/client.ts';
+import { encrypt } from '../../../services/push/encryption.ts';
 import { TransientFailure } from '../../../space/runtime/failures.ts';
 import { writeNotes } from './notes.ts';
 import { setPushRefusal } from './refusal.ts';
-import { words } from './words.ts';
+import { words } from './strings.ts';
 
 const dayMs = 24 * 3_600_000;
 const bytesOf = (key: string) => new Uint8Array(fromBase64Url(key) ?? []);

@@ -2,10 +2,10 @@
 import { assert } from '../../../base/assert.ts';
 import { End, page, spaceId, type Medium } from '../../../replica/line.testing.ts';
 import { heldBatches } from '../../../replica/log/concurrent-batches.ts';
-import { EventHeap } from '../../../sim/event-heap.ts';
+import { EventHeap } from '../../../base/event-heap.ts';
 import { Conversion } from '../../../space/erasure/conversion.ts';
 import { countedIncarnation } from '../../../sync/generation.ts';
-import { encodeCarried } from '../../../sync/locks/carried.ts';
+import { encodeCarried } from '../../../sync/access/carried.ts';
 import { microtasks } from './microtasks.ts';
 
 interface Link {

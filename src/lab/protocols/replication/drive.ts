@@ -1,10 +1,10 @@
-/** Connects a core of `src/replication` to a device of the Lab, and to the requests that people make there. */
+/** Connects a core of `src/toolkit/replication` to a device of the Lab, and to the requests that people make there. */
 import { utf8 } from '../../../base/bytes.ts';
 import type { Clock } from '../../../base/ports.ts';
 import type { MemberId } from '../../../consensus/member.ts';
-import type { DeviceIndex } from '../../../experiment/experiment.ts';
-import type { Effect } from '../../../replication/outbox.ts';
-import { firstOperationOf } from '../../../replication/wire.ts';
+import type { DeviceIndex } from '../../../recording/experiment.ts';
+import type { Effect } from '../../../toolkit/replication/outbox.ts';
+import { firstOperationOf } from '../../../toolkit/replication/wire.ts';
 import type { Host, Process, Reply, SendOptions, Shown } from '../../world/protocol.ts';
 import { shown, type Ledger, type Operation } from './ledger.ts';
 

@@ -1,10 +1,16 @@
 /** A primary-backup group in the Lab, with two pictures: what the disks hold, and the chain with its load. */
-import type { Block, Span } from '../../../experiment/picture.ts';
-import { ViewMaster } from '../../../replication/primary-backup/master.ts';
-import { decodeReplicaMessage, type ReplicaMessage } from '../../../replication/primary-backup/messages.ts';
-import { PrimaryBackup } from '../../../replication/primary-backup/primary-backup.ts';
-import { MemoryReplicaStorage, type StoredView } from '../../../replication/primary-backup/storage.ts';
-import { isChained, roleIn, type Mode, type View } from '../../../replication/primary-backup/view.ts';
+import type { Block, Span } from '../../../recording/picture.ts';
+import { ViewMaster } from '../../../toolkit/replication/primary-backup/master.ts';
+import {
+  decodeReplicaMessage,
+  type ReplicaMessage,
+} from '../../../toolkit/replication/primary-backup/messages.ts';
+import { PrimaryBackup } from '../../../toolkit/replication/primary-backup/primary-backup.ts';
+import {
+  MemoryReplicaStorage,
+  type StoredView,
+} from '../../../toolkit/replication/primary-backup/storage.ts';
+import { isChained, roleIn, type Mode, type View } from '../../../toolkit/replication/primary-backup/view.ts';
 import { numberSetting, type Host, type Process, type Run, type Setup } from '../../world/protocol.ts';
 import { clockOf, drive, key, textOf } from './drive.ts';
 import { shown, type Ledger } from './ledger.ts';

@@ -1,11 +1,11 @@
 /** Three pictures of a quorum store: overlapping quorums, versions with their dots, and the ring with hints. */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { MemberId } from '../../../consensus/member.ts';
-import type { DeviceIndex } from '../../../experiment/experiment.ts';
-import type { Block, Span } from '../../../experiment/picture.ts';
-import type { Quorum } from '../../../replication/quorum/config.ts';
-import type { StoredQuorum } from '../../../replication/quorum/storage.ts';
-import { memberOf, type Version } from '../../../replication/quorum/versions.ts';
+import type { DeviceIndex } from '../../../recording/experiment.ts';
+import type { Block, Span } from '../../../recording/picture.ts';
+import type { Quorum } from '../../../toolkit/replication/quorum/config.ts';
+import type { StoredQuorum } from '../../../toolkit/replication/quorum/storage.ts';
+import { memberOf, type Version } from '../../../toolkit/replication/quorum/versions.ts';
 import type { Setup } from '../../world/protocol.ts';
 import { key, textOf } from './drive.ts';
 import { shown, type Ledger, type Operation } from './ledger.ts';

@@ -1,10 +1,10 @@
 /** A quorum store in the Lab. Anti-entropy is off, so that each repair has the cause that the story names. */
-import type { Badge } from '../../../experiment/picture.ts';
-import type { CausalContext } from '../../../replication/quorum/host.ts';
-import { decodeQuorumMessage, type QuorumMessage } from '../../../replication/quorum/messages.ts';
-import { QuorumStore } from '../../../replication/quorum/quorum-store.ts';
-import { Ring } from '../../../replication/quorum/ring.ts';
-import { MemoryQuorumStorage } from '../../../replication/quorum/storage.ts';
+import type { Badge } from '../../../recording/picture.ts';
+import type { CausalContext } from '../../../toolkit/replication/quorum/host.ts';
+import { decodeQuorumMessage, type QuorumMessage } from '../../../toolkit/replication/quorum/messages.ts';
+import { QuorumStore } from '../../../toolkit/replication/quorum/quorum-store.ts';
+import { Ring } from '../../../toolkit/replication/quorum/ring.ts';
+import { MemoryQuorumStorage } from '../../../toolkit/replication/quorum/storage.ts';
 import { choiceSetting, numberSetting, type Host, type Run, type Setup } from '../../world/protocol.ts';
 import { clockOf, drive, key, textOf } from './drive.ts';
 import { shown, type Ledger } from './ledger.ts';

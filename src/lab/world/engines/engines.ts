@@ -1,5 +1,5 @@
 /** The engines whose groups are played. */
-import type { EngineName } from '../../../experiment/engine-rules.ts';
+import type { EngineName } from '../../../recording/engine-rules.ts';
 import { caspaxos } from './caspaxos.ts';
 import type { PlayedEngine } from './member.ts';
 import { multiPaxos } from './multi-paxos.ts';

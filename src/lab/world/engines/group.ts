@@ -5,10 +5,10 @@
 import type { Random } from '../../../base/ports.ts';
 import { SeededRandom } from '../../../base/random.ts';
 import type { MemberId } from '../../../consensus/member.ts';
-import { EventHeap } from '../../../sim/event-heap.ts';
+import { EventHeap } from '../../../base/event-heap.ts';
 import { Network, type Schedule } from '../../../sim/network.ts';
 import { TraceHash } from '../../../sim/trace-hash.ts';
-import type { DeviceIndex } from '../../../experiment/experiment.ts';
+import type { DeviceIndex } from '../../../recording/experiment.ts';
 import type { Mark, Member, MemberHost, NameOf, PlayedEngine, Store } from './member.ts';
 
 const latencyMs = [20, 60] as const;

@@ -4,7 +4,7 @@
  */
 import type { Random } from '../../../base/ports.ts';
 import type { MemberId } from '../../../consensus/member.ts';
-import type { Knot, Knowledge, MessageKind } from '../../../experiment/recording.ts';
+import type { Knot, Knowledge, MessageKind } from '../../../recording/recording.ts';
 
 /** To take a place is to write a name where none stands. */
 export interface Ask {

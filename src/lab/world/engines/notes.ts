@@ -1,7 +1,7 @@
 /** Notes what can be seen of a group: messages, knots, and what each member knows. */
 import { nobody } from '../../../consensus/member.ts';
-import type { DeviceIndex } from '../../../experiment/experiment.ts';
-import type { Knot, Knowledge, Message, Work } from '../../../experiment/recording.ts';
+import type { DeviceIndex } from '../../../recording/experiment.ts';
+import type { Knot, Knowledge, Message, Work } from '../../../recording/recording.ts';
 import type { Group, GroupDevice, GroupWatch } from './group.ts';
 import type { Mark, PlayedEngine, MemberState } from './member.ts';
 

@@ -10,7 +10,7 @@ import { transaction, type Command, type Result } from '../../../consensus/machi
 import { decodeEntry } from '../../../consensus/machine/entries-codec.ts';
 import type { MemberId } from '../../../consensus/member.ts';
 import type { Signing } from '../../../consensus/bft/outside.ts';
-import { groupTuningDefault } from '../../../replica/group/config.ts';
+import { groupTuningDefault } from '../../../replica/raft-group/config.ts';
 import type { AnyDriver } from '../../../sim/consensus/device.ts';
 import type { MemberReply, Ask, Member, MemberHost, Said, MemberState, Store } from './member.ts';
 

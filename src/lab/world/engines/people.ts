@@ -2,8 +2,8 @@
  * Who sits at each device: takes places, gives them back, and goes on asking until the group has
  * answered. What they want outlives their page.
  */
-import type { Action, DeviceIndex } from '../../../experiment/experiment.ts';
-import type { Booking, Request } from '../../../experiment/recording.ts';
+import type { Action, DeviceIndex } from '../../../recording/experiment.ts';
+import type { Booking, Request } from '../../../recording/recording.ts';
 import { Bookings } from '../bookings.ts';
 import type { Told } from '../device-app.ts';
 import type { Clients } from './run.ts';

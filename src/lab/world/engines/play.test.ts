@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { share } from '../../../../scripts/commit.mjs';
-import { engineNames, type EngineName } from '../../../experiment/engine-rules.ts';
-import { groupExperiments } from '../../../experiment/experiment.testing.ts';
-import type { Experiment, Step } from '../../../experiment/experiment.ts';
+import { engineNames, type EngineName } from '../../../recording/engine-rules.ts';
+import { groupExperiments } from '../../../recording/experiment.testing.ts';
+import type { Experiment, Step } from '../../../recording/experiment.ts';
 import { playGroup } from './play.ts';
 
 const place = 'boat';

@@ -1,7 +1,7 @@
 /** Runs an experiment on a consensus engine: its users book places, and nobody may get one twice. */
 import { assert } from '../../../base/assert.ts';
-import type { DeviceIndex, Experiment } from '../../../experiment/experiment.ts';
-import type { Recording, Verdict } from '../../../experiment/recording.ts';
+import type { DeviceIndex, Experiment } from '../../../recording/experiment.ts';
+import type { Recording, Verdict } from '../../../recording/recording.ts';
 import { judgeBookings } from '../verdicts/bookings.ts';
 import type { Played } from '../verdicts/verdicts.ts';
 import { engines } from './engines.ts';

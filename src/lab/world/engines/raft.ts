@@ -2,7 +2,7 @@
 import { nobody } from '../../../consensus/member.ts';
 import { decodeMessage } from '../../../consensus/raft/codec.ts';
 import { raft as kind } from '../../../consensus/raft/driver.ts';
-import { raftWords } from '../../../experiment/raft-words.ts';
+import { raftWords } from '../../../recording/raft-strings.ts';
 import { ledBy } from './led.ts';
 import type { PlayedEngine } from './member.ts';
 import { entryWords, messageIn, snapshotWords, storeOnALog, unread } from './on-a-log.ts';

@@ -2,8 +2,8 @@
  * Runs an experiment without whole replicas: one small member on each device, and whatever the steps
  * do to devices and links. What the members are and what is asked of them is the caller's.
  */
-import type { Action, DeviceIndex, Experiment } from '../../../experiment/experiment.ts';
-import type { Booking, Request } from '../../../experiment/recording.ts';
+import type { Action, DeviceIndex, Experiment } from '../../../recording/experiment.ts';
+import type { Booking, Request } from '../../../recording/recording.ts';
 import { Faults } from '../faults.ts';
 import type { Played } from '../verdicts/verdicts.ts';
 import { waysOf, Wires } from '../wires.ts';

@@ -2,7 +2,7 @@
  * What a network costs those who talk over it: how long words and a booking took, or what silence
  * did.
  */
-import type { Recording, Verdict } from '../../../experiment/recording.ts';
+import type { Recording, Verdict } from '../../../recording/recording.ts';
 import { judgeBookings } from './bookings.ts';
 import { secondsOf } from './seconds.ts';
 import type { Played } from './verdicts.ts';

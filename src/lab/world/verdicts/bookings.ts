@@ -2,8 +2,8 @@
  * That nobody was told a thing is theirs while somebody else was told the same, nor is told later
  * that it is not.
  */
-import type { DeviceIndex } from '../../../experiment/experiment.ts';
-import type { Booking, Verdict } from '../../../experiment/recording.ts';
+import type { DeviceIndex } from '../../../recording/experiment.ts';
+import type { Booking, Verdict } from '../../../recording/recording.ts';
 import { secondsOf } from './seconds.ts';
 import type { Played } from './verdicts.ts';
 

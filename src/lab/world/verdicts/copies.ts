@@ -2,7 +2,7 @@
  * That all have the same again after a disk was put back to what it once held, and what it took to
  * find out what was missing: two may have as much of a log, and not the same.
  */
-import type { Verdict } from '../../../experiment/recording.ts';
+import type { Verdict } from '../../../recording/recording.ts';
 import type { Played } from './verdicts.ts';
 
 /** These carry what was written; what else is said about it finds out who lacks what. */

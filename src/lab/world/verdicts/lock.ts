@@ -1,6 +1,6 @@
 /** Checks that no write under an expired lease replaces a newer one. */
-import type { DeviceIndex } from '../../../experiment/experiment.ts';
-import type { Verdict } from '../../../experiment/recording.ts';
+import type { DeviceIndex } from '../../../recording/experiment.ts';
+import type { Verdict } from '../../../recording/recording.ts';
 import type { Played } from './verdicts.ts';
 
 /** Each write that was refused for its fencing token. */

@@ -3,7 +3,7 @@
  * Ousterhout 2014, figure 3). All of Raft rests on one vote a term from each member. Where a device
  * that runs twice has given two, both sides keep what they have decided, and no leader can change it.
  */
-import type { Knowledge, Verdict } from '../../../experiment/recording.ts';
+import type { Knowledge, Verdict } from '../../../recording/recording.ts';
 import type { Played } from './verdicts.ts';
 
 /** The first entry that both have decided, and not alike. */

@@ -6,8 +6,8 @@ import type { SyncChecker } from '../../../sim/checker.ts';
 import type { ReadonlyVectorClock } from '../../../clocks/vector-clock.ts';
 import type { ReplicaProcess } from '../../../sim/sync/replica-process.ts';
 import type { World } from '../../../sim/sync/world.ts';
-import type { DeviceIndex } from '../../../experiment/experiment.ts';
-import type { Verdict } from '../../../experiment/recording.ts';
+import type { DeviceIndex } from '../../../recording/experiment.ts';
+import type { Verdict } from '../../../recording/recording.ts';
 import type { Cast } from '../cast.ts';
 
 const lookEveryMs = 250;

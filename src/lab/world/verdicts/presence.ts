@@ -1,6 +1,6 @@
 /** Checks that no device is suspected while it runs and can be heard. */
-import type { DeviceIndex } from '../../../experiment/experiment.ts';
-import type { Knot, Verdict } from '../../../experiment/recording.ts';
+import type { DeviceIndex } from '../../../recording/experiment.ts';
+import type { Knot, Verdict } from '../../../recording/recording.ts';
 import { secondsOf } from './seconds.ts';
 import type { Played } from './verdicts.ts';
 

@@ -2,7 +2,7 @@
  * That nothing is lost which somebody wrote: the shared page is what the last writer's copy is held
  * against.
  */
-import type { Knowledge, Verdict } from '../../../experiment/recording.ts';
+import type { Knowledge, Verdict } from '../../../recording/recording.ts';
 import { wholeListOf } from '../../../ui/format.ts';
 import type { Played } from './verdicts.ts';
 

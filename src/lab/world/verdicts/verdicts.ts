@@ -2,7 +2,7 @@
  * The sentence that stands below an experiment at every moment: what it is about decides who
  * judges.
  */
-import type { Recording, Verdict } from '../../../experiment/recording.ts';
+import type { Recording, Verdict } from '../../../recording/recording.ts';
 import { judgeBelief } from './belief.ts';
 import { judgeBookings } from './bookings.ts';
 import { judgeCopies } from './copies.ts';

@@ -1,5 +1,5 @@
 /** The Worker in which a page's tunnels run (in-worker.ts). */
-import { sayingFirst } from '../saying-first.ts';
+import { sayingFirst } from '../send-first.ts';
 import type { ToTunnel } from './tunnel-messages.ts';
 import { Tunnels } from './tunnels.ts';
 

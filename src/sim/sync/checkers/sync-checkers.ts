@@ -8,7 +8,7 @@ import { Convergence } from './convergence.ts';
 import { ClaimedCopies } from './copies.ts';
 import { Durability } from './durability.ts';
 import { Queues } from './queues.ts';
-import { SealedLogs } from './seals.ts';
+import { SealedLogs } from './closed-logs.ts';
 import { Sessions } from './sessions.ts';
 import { Stamps } from './stamps.ts';
 

@@ -1,9 +1,9 @@
 /** One device with all its spaces, and the steps that the app's screens take on it. */
 import { toHex } from '../../../base/bytes.ts';
 import type { DeviceId, SpaceId } from '../../../base/ids.ts';
-import { feedBatches } from '../../../space/backup/take-backup.ts';
+import { feedBatches } from '../../../space/backup/ingest-backup.ts';
 import { copyLog } from '../../../space/backup/copy-log.ts';
-import { deviceOf } from '../../../space/locks/lock-state.ts';
+import { deviceOf } from '../../../space/access/access-state.ts';
 import {
   type RecoveryCode,
   recoveryCodeOf,
@@ -17,8 +17,8 @@ import { PersonService, fetchRecord, sendRecord } from '../../../space/recovery/
 import { type Pointer, openPointer } from '../../../space/recovery/pointer.ts';
 import { findSpaces, rendezvousOf } from '../../../space/recovery/recover.ts';
 import { recoverSpaces } from '../../../space/recovery/space-recovery.ts';
-import { bytesIn } from '../../../sync/locks/keyring.ts';
-import type { Lock } from '../../../sync/locks/records.ts';
+import { bytesIn } from '../../../sync/access/keyring.ts';
+import type { Lock } from '../../../sync/access/records.ts';
 import { VirtualDevice, ciphers } from '../device.ts';
 import { Member } from '../member.ts';
 import type { VirtualWorld } from '../world.ts';

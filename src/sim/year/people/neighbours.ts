@@ -2,7 +2,7 @@
 import { assertNever } from '../../../base/assert.ts';
 import type { DocumentId, DeviceId } from '../../../base/ids.ts';
 import { SeededRandom } from '../../../base/random.ts';
-import { deviceOf } from '../../../space/locks/lock-state.ts';
+import { deviceOf } from '../../../space/access/access-state.ts';
 import { Directory } from '../../../workspace/model/people.ts';
 import { must } from '../../checker.ts';
 import { type Member, wordsOf } from '../member.ts';

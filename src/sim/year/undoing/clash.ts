@@ -2,7 +2,7 @@
 import { assert } from '../../../base/assert.ts';
 import { SeededRandom } from '../../../base/random.ts';
 import { datedTitle } from '../../../base/time-span.ts';
-import { addBookable, sheetTree } from '../../../bookings/booking-sheet.ts';
+import { addBookable, sheetTree } from '../../../services/bookings/booking-sheet.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import { addDocument } from '../../../workspace/model/catalogue.ts';
 import { restoreNode, trashNode } from '../../../workspace/model/edits.ts';

@@ -1,7 +1,7 @@
 /** A virtual device as the models of documents see it, and its buttons for undoing people. */
 import { assert } from '../../../base/assert.ts';
 import { catalogueIdOf, type DocumentId } from '../../../base/ids.ts';
-import { nobleCrypto } from '../../../sync/crypto.ts';
+import { nobleCrypto } from '../../../base/crypto.ts';
 import { applyUndo } from '../../../workspace/changes/apply-undo.ts';
 import { planUndo, type UndoStep } from '../../../workspace/changes/plan-undo.ts';
 import {

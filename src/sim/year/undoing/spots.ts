@@ -1,7 +1,7 @@
 /** The things in a class's space that people change and react to. Each reads as one value, which is empty if it is deleted. */
 import { assert } from '../../../base/assert.ts';
 import type { DocumentId } from '../../../base/ids.ts';
-import { addBookable, addWish, readBookables, sheetTree } from '../../../bookings/booking-sheet.ts';
+import { addBookable, addWish, readBookables, sheetTree } from '../../../services/bookings/booking-sheet.ts';
 import { opKey, type OpId } from '../../../crdt/context.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { addCard, addColumn, boardTree } from '../../../workspace/model/board.ts';

@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { addPiece, decodeShared } from '../../../replica/history/shared-checkpoint.ts';
 import { interruptions, lies, runArrival, type Arrival } from '../../../sim/year/checkpoints.ts';
 import { VirtualDevice } from '../../../sim/year/device.ts';
-import { nobleCrypto } from '../../../sync/crypto.ts';
+import { nobleCrypto } from '../../../base/crypto.ts';
 import { copyLog } from '../../backup/copy-log.ts';
 import { until } from '../../until.ts';
 import { Scene } from '../scene.testing.ts';

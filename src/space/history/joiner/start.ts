@@ -14,7 +14,7 @@ import {
 import { signatureBytes } from '../../../sync/batch.ts';
 import { within } from '../../until.ts';
 import type { Context } from '../context.ts';
-import { PromisedHistory } from './promised-history.ts';
+import { PromisedHistory } from './unverified-history.ts';
 import { noteRecordOf } from './unverified-note.ts';
 
 /** Both sides wait this long for their disks. After that the guest gets the history in the usual way. */

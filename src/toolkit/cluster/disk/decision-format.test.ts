@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { changeChain, MemoryChain, type ChainChange } from '../../consensus/tendermint/chain.ts';
-import { foundingChain, TendermintDriver } from '../../consensus/tendermint/driver.ts';
-import { SeededRandom } from '../../base/random.ts';
-import { put } from '../../consensus/machine/commands.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { changeChain, MemoryChain, type ChainChange } from '../../../consensus/tendermint/chain.ts';
+import { foundingChain, TendermintDriver } from '../../../consensus/tendermint/driver.ts';
+import { SeededRandom } from '../../../base/random.ts';
+import { put } from '../../../consensus/machine/commands.ts';
+import { nobleCrypto } from '../../../base/crypto.ts';
 import { decisionFormat } from './decision-format.ts';
 
 test('a restart computes the very snapshot that was left out', () => {

@@ -3,10 +3,10 @@
  * however large the store is, so writing each would cost more with every key. But a snapshot follows
  * from an earlier one and the decisions between them. So only its position is written.
  */
-import { assert } from '../../base/assert.ts';
-import type { DecisionChange, DecisionLog, StoredDecisions } from '../../consensus/bft/decisions.ts';
-import { decodeValue } from '../../consensus/bft/value.ts';
-import { Machine } from '../../consensus/machine/machine.ts';
+import { assert } from '../../../base/assert.ts';
+import type { DecisionChange, DecisionLog, StoredDecisions } from '../../../consensus/bft/decisions.ts';
+import { decodeValue } from '../../../consensus/bft/value.ts';
+import { Machine } from '../../../consensus/machine/machine.ts';
 import type { StateFormat } from './journal.ts';
 
 const noData = new Uint8Array();

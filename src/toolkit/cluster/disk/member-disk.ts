@@ -3,10 +3,10 @@
  * missing, outdated or back from deletion. So each commit also replaces a manifest, which has the
  * number of commits and a digest of all rows. A disk that disagrees with it does not open.
  */
-import { utf8 } from '../../base/bytes.ts';
-import { Reader, Writer } from '../../base/codec.ts';
-import { crc32c } from '../../storage/crc32c.ts';
-import type { MemberStorage } from '../../storage/member-storage.ts';
+import { utf8 } from '../../../base/bytes.ts';
+import { Reader, Writer } from '../../../base/codec.ts';
+import { crc32c } from '../../../storage/crc32c.ts';
+import type { MemberStorage } from '../../../storage/member-storage.ts';
 import { diskFailure } from '../failure.ts';
 import { RowCodec } from './row-codec.ts';
 

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
-import { openMemberStorage } from '../../space/process/member-storage.ts';
+import { openMemberStorage } from '../../../space/process/member-storage.ts';
 import { MemberDisk } from './member-disk.ts';
 
 const [dataDir = '', step] = process.argv.slice(2);

@@ -3,9 +3,9 @@
  * written once, and later rows refer to it: a Byzantine engine stores each batch with its vote and
  * again with its decision. So one codec reads the rows that one codec wrote, in the same order.
  */
-import { assert } from '../../base/assert.ts';
-import { decode, readSome, Writer, type Reader } from '../../base/codec.ts';
-import { readValue, writeValue, type Value } from '../../crdt/value.ts';
+import { assert } from '../../../base/assert.ts';
+import { decode, readSome, Writer, type Reader } from '../../../base/codec.ts';
+import { readValue, writeValue, type Value } from '../../../crdt/value.ts';
 
 /** Lower tags are those of scalar values. */
 const tags = { undefined: 16, array: 17, map: 18, object: 19, shared: 20, repeated: 21 };

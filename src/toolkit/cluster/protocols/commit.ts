@@ -3,17 +3,17 @@
  * A key is locked from the vote to the decision, and reads wait for that lock, so a local read is
  * linearizable. With TrueTime, versions have commit timestamps (Corbett et al. 2012, section 4.1).
  */
-import { decode, Writer } from '../../base/codec.ts';
-import type { IntervalClock } from '../../clocks/interval-clock.ts';
-import { AtomicCommit } from '../../consensus/commit/atomic-commit.ts';
+import { decode, Writer } from '../../../base/codec.ts';
+import type { IntervalClock } from '../../../clocks/interval-clock.ts';
+import { AtomicCommit } from '../../../consensus/commit/atomic-commit.ts';
 import {
   changeCommits,
   type CommitChange,
   type CommitEffect,
   type CommitRecord,
   type Decision,
-} from '../../consensus/commit/journal.ts';
-import { coordinatorOf, type TransactionId } from '../../consensus/commit/messages.ts';
+} from '../../../consensus/commit/journal.ts';
+import { coordinatorOf, type TransactionId } from '../../../consensus/commit/messages.ts';
 import { keyBytesMax } from '../../replication/wire.ts';
 import type { CallOptions, CommitStore } from '../api.ts';
 import { Journal } from '../disk/journal.ts';

@@ -1,20 +1,20 @@
 /** The protocols that decide: five that order a log, and CASPaxos. */
-import { assert } from '../../base/assert.ts';
-import { equalBytes } from '../../base/bytes.ts';
-import { BftDriver } from '../../consensus/bft/driver.ts';
-import type { Signing } from '../../consensus/bft/outside.ts';
-import type { RegisterAsk } from '../../consensus/caspaxos/asking.ts';
-import { decodeRegister } from '../../consensus/caspaxos/register-state.ts';
-import { Registers, registersMax } from '../../consensus/caspaxos/registers.ts';
+import { assert } from '../../../base/assert.ts';
+import { equalBytes } from '../../../base/bytes.ts';
+import { BftDriver } from '../../../consensus/bft/driver.ts';
+import type { Signing } from '../../../consensus/bft/outside.ts';
+import type { RegisterAsk } from '../../../consensus/caspaxos/asking.ts';
+import { decodeRegister } from '../../../consensus/caspaxos/register-state.ts';
+import { Registers, registersMax } from '../../../consensus/caspaxos/registers.ts';
 import {
   MemoryRegisters,
   type RegisterChange,
   type StoredRegisters,
-} from '../../consensus/caspaxos/storage.ts';
-import type { EngineDriver, EngineKind } from '../../consensus/driver/driver.ts';
-import type { EngineDriverEffect } from '../../consensus/driver/effects.ts';
-import type { Engine } from '../../consensus/engine.ts';
-import { compareAndSet, done, put, type Command, type Result } from '../../consensus/machine/commands.ts';
+} from '../../../consensus/caspaxos/storage.ts';
+import type { EngineDriver, EngineKind } from '../../../consensus/driver/driver.ts';
+import type { EngineDriverEffect } from '../../../consensus/driver/effects.ts';
+import type { Engine } from '../../../consensus/engine.ts';
+import { compareAndSet, done, put, type Command, type Result } from '../../../consensus/machine/commands.ts';
 import type { ConsensusStore, Role } from '../api.ts';
 import { Journal, type StateFormat } from '../disk/journal.ts';
 import { ClusterFailure, diskFailure } from '../failure.ts';

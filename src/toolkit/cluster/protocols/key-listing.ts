@@ -2,7 +2,7 @@
  * Lists keys where no single member is sure to have them all: the union of what enough members hold.
  * Keys are never deleted, so pages that are read at different times miss none that was there before.
  */
-import { decode, readSome, Writer } from '../../base/codec.ts';
+import { decode, readSome, Writer } from '../../../base/codec.ts';
 import { keyBytesMax } from '../../replication/wire.ts';
 import type { Running } from '../handle.ts';
 import type { Host } from '../host.ts';

@@ -1,5 +1,5 @@
 /** The protocols that copy: the quorum store, and the four modes of primary-backup. */
-import { compareBytes } from '../../base/bytes.ts';
+import { compareBytes } from '../../../base/bytes.ts';
 import type { ReplicaRequest } from '../../replication/primary-backup/host.ts';
 import { ViewMaster } from '../../replication/primary-backup/master.ts';
 import { PrimaryBackup } from '../../replication/primary-backup/primary-backup.ts';

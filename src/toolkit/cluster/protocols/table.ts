@@ -1,16 +1,16 @@
 /** A new protocol is a line here and in `Stores`. */
-import type { EngineKind } from '../../consensus/driver/driver.ts';
-import { multiPaxos } from '../../consensus/multi-paxos/driver.ts';
-import { MemorySlots } from '../../consensus/multi-paxos/slots.ts';
-import { pbft } from '../../consensus/pbft/driver.ts';
-import { PbftLog } from '../../consensus/pbft/log.ts';
-import { raft } from '../../consensus/raft/driver.ts';
-import { MemoryLogStorage } from '../../consensus/raft/log-storage.ts';
-import { MemoryChain } from '../../consensus/tendermint/chain.ts';
-import { tendermint } from '../../consensus/tendermint/driver.ts';
-import { zab } from '../../consensus/zab/driver.ts';
-import { History } from '../../consensus/zab/history.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import type { EngineKind } from '../../../consensus/driver/driver.ts';
+import { multiPaxos } from '../../../consensus/multi-paxos/driver.ts';
+import { MemorySlots } from '../../../consensus/multi-paxos/slots.ts';
+import { pbft } from '../../../consensus/pbft/driver.ts';
+import { PbftLog } from '../../../consensus/pbft/log.ts';
+import { raft } from '../../../consensus/raft/driver.ts';
+import { MemoryLogStorage } from '../../../consensus/raft/log-storage.ts';
+import { MemoryChain } from '../../../consensus/tendermint/chain.ts';
+import { tendermint } from '../../../consensus/tendermint/driver.ts';
+import { zab } from '../../../consensus/zab/driver.ts';
+import { History } from '../../../consensus/zab/history.ts';
+import { nobleCrypto } from '../../../base/crypto.ts';
 import type { ConsensusStore, ProtocolName, Stores } from '../api.ts';
 import { decisionFormat } from '../disk/decision-format.ts';
 import type { Running } from '../handle.ts';

@@ -1,6 +1,6 @@
 /** TrueTime among the members: each one's wall clock is a source, and a majority outvotes the rest. */
-import { decode, Writer } from '../../base/codec.ts';
-import { IntervalClock, type TimeInterval } from '../../clocks/interval-clock.ts';
+import { decode, Writer } from '../../../base/codec.ts';
+import { IntervalClock, type TimeInterval } from '../../../clocks/interval-clock.ts';
 import type { Host } from '../host.ts';
 import { addressOf, memberAt } from '../wire.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { atLeast, share } from '../../../scripts/commit.mjs';
-import { SeededRandom } from '../../base/random.ts';
+import { atLeast, share } from '../../../../scripts/commit.mjs';
+import { SeededRandom } from '../../../base/random.ts';
 import { hasLinearization, isLegal } from './brute-force.model.ts';
 import { check } from './check.ts';
 import { appendModel, type AppendInput, type AppendOutput } from './models/append.ts';

@@ -10,7 +10,7 @@
  * The question is NP-complete (Gibbons & Korach 1997), so there is a budget, counted in steps of
  * the model. Beyond it the answer is `unknown`, which is no kind of yes.
  */
-import { assert } from '../../base/assert.ts';
+import { assert } from '../../../base/assert.ts';
 import type { History, Model, Operation } from './operation.ts';
 import { search } from './search.ts';
 import { validateHistory } from './validate.ts';

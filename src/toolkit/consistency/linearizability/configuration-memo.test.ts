@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SeededRandom } from '../../base/random.ts';
+import { SeededRandom } from '../../../base/random.ts';
 import { ConfigurationMemo } from './configuration-memo.ts';
 
 /** Numbers 0 to 95 returned; 96 to 127 did not. All of the former may overlap. */

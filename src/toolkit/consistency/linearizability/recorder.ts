@@ -8,7 +8,7 @@
  * - `withdrawn`: it certainly never took effect, and is no part of the history;
  * - still open when the history is taken: the same as lost.
  */
-import { assert } from '../../base/assert.ts';
+import { assert } from '../../../base/assert.ts';
 import type { History, Operation } from './operation.ts';
 
 /** Builds a history from invocations and responses. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { SeededRandom } from '../../base/random.ts';
+import { SeededRandom } from '../../../base/random.ts';
 import { isLegal } from './brute-force.model.ts';
 import { check, type NotLinearizable } from './check.ts';
 import { queueModel, type QueueInput, type QueueOutput } from './models/queue.ts';

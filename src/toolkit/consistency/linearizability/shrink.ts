@@ -11,7 +11,7 @@
  * Models cannot name every reason, so the smaller history surely fails, and nearly always for the
  * same one.
  */
-import { assert } from '../../base/assert.ts';
+import { assert } from '../../../base/assert.ts';
 import { check, lenientAtStart, type NotLinearizable } from './check.ts';
 import type { History, Model, Operation } from './operation.ts';
 

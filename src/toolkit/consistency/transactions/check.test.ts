@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { SeededRandom } from '../../base/random.ts';
+import { SeededRandom } from '../../../base/random.ts';
 import { checkLevel, consistencyLevels, type ConsistencyLevel } from './axioms.ts';
 import { checkTransactions, nameOf, violations } from './check.ts';
 import type { Element, MicroOperation, RecordedTransaction } from './history.ts';

@@ -2,8 +2,8 @@
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { assert } from '../../base/assert.ts';
-import type { Note } from '../../experiment/node-run.ts';
+import { assert } from '../../../base/assert.ts';
+import type { Note } from '../../../recording/node-run.ts';
 import { parseOptions } from '../options.ts';
 import { drawPlan } from '../plan.ts';
 import type { VirtualRunner } from '../virtual/runner.ts';

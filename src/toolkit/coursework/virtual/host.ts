@@ -1,5 +1,5 @@
 /** What the simulation gives one JavaScript node in place of an operating system. */
-import type { SeededRandom } from '../../base/random.ts';
+import type { SeededRandom } from '../../../base/random.ts';
 
 export interface Host {
   readonly file: string;

@@ -10,7 +10,7 @@ import type { Outcome } from '../trial.ts';
 import type { Job } from './worker.ts';
 
 const workerFile = import.meta.url.endsWith('.ts')
-  ? '../../../scripts/coursework.mjs'
+  ? '../../../../scripts/coursework.mjs'
   : './node-check-worker.js';
 const execArgv = ['--experimental-vm-modules', '--experimental-import-meta-resolve', '--no-warnings'];
 /** The watchdog counts its own ticks, so that a suspended process is not taken for a stuck node. */

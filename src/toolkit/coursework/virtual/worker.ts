@@ -6,7 +6,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { inspect, types } from 'node:util';
 import { parentPort, workerData } from 'node:worker_threads';
-import { SeededRandom } from '../../base/random.ts';
+import { SeededRandom } from '../../../base/random.ts';
 import { Network } from '../network.ts';
 import type { Plan } from '../plan.ts';
 import { clip } from '../protocol.ts';

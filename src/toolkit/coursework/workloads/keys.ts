@@ -1,5 +1,5 @@
 /** Helpers of the workloads that have many keys. */
-import type { SeededRandom } from '../../base/random.ts';
+import type { SeededRandom } from '../../../base/random.ts';
 
 export function groupBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, Item[]> {
   const groups = new Map<Key, Item[]>();

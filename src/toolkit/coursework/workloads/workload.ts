@@ -1,7 +1,7 @@
 /** A workload: what clients ask, and which histories are correct. */
-import type { SeededRandom } from '../../base/random.ts';
+import type { SeededRandom } from '../../../base/random.ts';
 import type { IsolationLevel } from '../../consistency/index.ts';
-import type { Note } from '../../experiment/node-run.ts';
+import type { Note } from '../../../recording/node-run.ts';
 import type { FailureKind, RunFailure } from '../failure.ts';
 import { show, type Body, type Request } from '../protocol.ts';
 

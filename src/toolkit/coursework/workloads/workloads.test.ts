@@ -1,6 +1,6 @@
 /** The workloads of logs and of transactions. */
 import { expect, test } from 'vitest';
-import { decodeRun } from '../../experiment/node-run.ts';
+import { decodeRun } from '../../../recording/node-run.ts';
 import { useChecker } from '../check.testing.ts';
 import { toJson } from '../report.ts';
 

@@ -3,8 +3,8 @@
  * its link. For the rest it sends the versions of its records, a page of keys at a time, and its
  * upstream replica answers with those that differ.
  */
-import { lastWhere } from '../../base/search.ts';
-import type { MemberId } from '../../consensus/member.ts';
+import { lastWhere } from '../../../base/search.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 import type { Host } from './host.ts';
 import { batchBytesMax, batchMax, type MessageOf } from './messages.ts';
 import type { Entry } from './storage.ts';

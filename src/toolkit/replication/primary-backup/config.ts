@@ -1,7 +1,7 @@
 /** The settings of a primary-backup group. All members need the same, apart from `id` and `clock`. */
-import { assert } from '../../base/assert.ts';
-import type { Clock } from '../../base/ports.ts';
-import type { MemberId } from '../../consensus/member.ts';
+import { assert } from '../../../base/assert.ts';
+import type { Clock } from '../../../base/ports.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 import { checkDurations, checkMembers } from '../wire.ts';
 import { modes, type Mode } from './view.ts';
 

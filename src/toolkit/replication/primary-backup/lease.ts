@@ -2,7 +2,7 @@
  * A replica's permission to serve. A replica that is cut off cannot know that it was removed, so
  * it stops by itself: half the master's timeout after it *sent* the last heartbeat that was answered.
  */
-import type { Clock } from '../../base/ports.ts';
+import type { Clock } from '../../../base/ports.ts';
 
 const beatsPerLease = 5;
 

@@ -3,7 +3,7 @@
  * reorders. Links last for one view: a new view sends every pending entry again, which is how a
  * chain closes the gap that a failed replica leaves.
  */
-import type { MemberId } from '../../consensus/member.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 import type { Host } from './host.ts';
 import { batchBytesMax, batchMax, type MessageOf } from './messages.ts';
 import type { Entry } from './storage.ts';

@@ -3,7 +3,7 @@
  * failures by heartbeats, and issues numbered views. While it is down leases run out and the group
  * stops, but nothing is lost. Inputs in, effects out, as for a replica.
  */
-import type { MemberId } from '../../consensus/member.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 import { Outbox, type Effect } from '../outbox.ts';
 import { masterSettingsOf, type MasterConfig } from './config.ts';
 import {

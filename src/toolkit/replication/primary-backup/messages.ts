@@ -1,7 +1,7 @@
 /** The messages of a primary-backup group. docs/protocols/replication.md has the bytes. */
-import { assertNever } from '../../base/assert.ts';
-import { decode, readSome, Writer, type Decoded, type Reader } from '../../base/codec.ts';
-import { readMember } from '../../consensus/member-codec.ts';
+import { assertNever } from '../../../base/assert.ts';
+import { decode, readSome, Writer, type Decoded, type Reader } from '../../../base/codec.ts';
+import { readMember } from '../../../consensus/member-codec.ts';
 import {
   formatVersion,
   keyBytesMax,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { primaryBackupProtocol } from '../../sim/replication/protocols.ts';
+import { primaryBackupProtocol } from '../../../sim/replication/protocols.ts';
 import { bytes, Cluster, damaged, text } from '../cluster.testing.ts';
 import { ViewMaster } from './master.ts';
 import { decodeReplicaMessage, encodeReplicaMessage, type ReplicaMessage } from './messages.ts';

@@ -10,8 +10,8 @@
  *
  * Inputs in, effects out. After each input, `pass` is due at `nextTickMs`. SPEC.md has the rules.
  */
-import { assert, assertNever } from '../../base/assert.ts';
-import type { MemberId } from '../../consensus/member.ts';
+import { assert, assertNever } from '../../../base/assert.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 import { Outbox } from '../outbox.ts';
 import { checkedValue, checkKey } from '../wire.ts';
 import { CatchUp, CatchUpSource } from './catch-up.ts';

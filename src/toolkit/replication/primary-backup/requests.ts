@@ -1,5 +1,5 @@
 /** The client's side of a request: routes it to the replica that may answer, retries, and gives up. */
-import type { MemberId } from '../../consensus/member.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 import { firstOperationOf, requestsMax } from '../wire.ts';
 import { isServing, type Host } from './host.ts';
 import type { MessageOf } from './messages.ts';

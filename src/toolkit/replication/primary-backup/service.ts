@@ -2,7 +2,7 @@
  * The server's side of a request: the head numbers writes, and the tail or primary answers reads.
  * A request that cannot be served now is dropped, and its sender tries again.
  */
-import type { MemberId } from '../../consensus/member.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 import { isServing, type Host } from './host.ts';
 import type { MessageOf } from './messages.ts';
 

@@ -2,7 +2,7 @@
  * Links that fail while both ends still reach the master. Heartbeats alone would keep such a chain
  * as it is, and no write would commit. So the upstream end reports the other until it answers a ping.
  */
-import type { MemberId } from '../../consensus/member.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 import type { Host } from './host.ts';
 import type { Downstream } from './links.ts';
 

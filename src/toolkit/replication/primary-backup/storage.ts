@@ -1,5 +1,5 @@
 /** What a replica and the master have on disk. */
-import type { MemberId } from '../../consensus/member.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 import type { View } from './view.ts';
 
 /** One write. The head numbers all writes, of all keys, in one sequence from 1. */

@@ -2,7 +2,7 @@
  * Who serves, in which order, and how that changes when replicas fail and return. The states and
  * rules are those of 3FS, a file system on CRAQ (SPEC.md, PB2).
  */
-import type { MemberId } from '../../consensus/member.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 
 /** In the order in which they stand in a chain. */
 export const replicaStates = [

@@ -3,13 +3,13 @@
  * a tree for each peer, over the keys whose homes both are. A leaf is the hash of a key and the
  * dots of its siblings, so two homes that agree exchange one hash.
  */
-import { toHex, utf8 } from '../../base/bytes.ts';
-import type { MemberId } from '../../consensus/member.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
-import type { MerkleItem, Short } from '../../sync/merkle-messages.ts';
-import { MerkleTree } from '../../sync/merkle-tree.ts';
-import { answerWalk, beginWalk, shortOf } from '../../sync/merkle-walk.ts';
-import { merkleKeysMax } from '../../base/limits.ts';
+import { toHex, utf8 } from '../../../base/bytes.ts';
+import type { MemberId } from '../../../consensus/member.ts';
+import { nobleCrypto } from '../../../base/crypto.ts';
+import type { MerkleItem, Short } from '../../../sync/merkle-messages.ts';
+import { MerkleTree } from '../../../sync/merkle-tree.ts';
+import { answerWalk, beginWalk, shortOf } from '../../../sync/merkle-walk.ts';
+import { merkleKeysMax } from '../../../base/limits.ts';
 import type { Host } from './host.ts';
 import { nameOf } from './versions.ts';
 

@@ -2,8 +2,8 @@
  * Runs reads and writes (Dynamo, section 4.5): asks all N homes, and answers the client after R or
  * W replies. The operation then stays open for the stragglers, to repair them or to leave them hints.
  */
-import { descends } from '../../clocks/dotted-version-vector.ts';
-import type { MemberId } from '../../consensus/member.ts';
+import { descends } from '../../../clocks/dotted-version-vector.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 import { firstOperationOf, requestsMax } from '../wire.ts';
 import type { Hints } from './hints.ts';
 import type { Host } from './host.ts';

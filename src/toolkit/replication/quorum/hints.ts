@@ -2,8 +2,8 @@
  * Hinted handoff (Dynamo, section 4.6). A hint is a copy that this member stores for a home that
  * it could not reach. Sending it proves nothing, so it stays until the home has it on disk.
  */
-import type { Dot } from '../../clocks/dotted-version-vector.ts';
-import type { MemberId } from '../../consensus/member.ts';
+import type { Dot } from '../../../clocks/dotted-version-vector.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 import type { Host } from './host.ts';
 import { mergeVersions, nameOf, type Version } from './versions.ts';
 

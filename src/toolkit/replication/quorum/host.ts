@@ -1,5 +1,5 @@
 /** The public types of a quorum store, and what its parts share. */
-import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import type { ReadonlyVectorClock } from '../../../clocks/vector-clock.ts';
 import type { Effect, Outbox } from '../outbox.ts';
 import type { Settings } from './config.ts';
 import type { QuorumMessage } from './messages.ts';

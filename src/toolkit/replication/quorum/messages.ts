@@ -1,10 +1,10 @@
 /** The messages of a quorum store. docs/protocols/replication.md has the bytes. */
-import { assertNever } from '../../base/assert.ts';
-import { decode, readSome, Writer, type Decoded, type Reader } from '../../base/codec.ts';
-import { counterMax, merkleKeysMax } from '../../base/limits.ts';
-import { contains, type Dot } from '../../clocks/dotted-version-vector.ts';
-import { readMember } from '../../consensus/member-codec.ts';
-import type { MemberId } from '../../consensus/member.ts';
+import { assertNever } from '../../../base/assert.ts';
+import { decode, readSome, Writer, type Decoded, type Reader } from '../../../base/codec.ts';
+import { counterMax, merkleKeysMax } from '../../../base/limits.ts';
+import { contains, type Dot } from '../../../clocks/dotted-version-vector.ts';
+import { readMember } from '../../../consensus/member-codec.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 import {
   readKeys,
   readMerkleItems,
@@ -12,7 +12,7 @@ import {
   writeMerkleItems,
   type MerkleItem,
   type Short,
-} from '../../sync/merkle-messages.ts';
+} from '../../../sync/merkle-messages.ts';
 import { formatVersion, membersMax, readHeader, readKey, readValue, writeList, writeValue } from '../wire.ts';
 import { actorOf, memberOf, siblingsMax, type Version } from './versions.ts';
 

@@ -1,5 +1,5 @@
 /** Which members store a key, as seen from one member: a ring for each region. */
-import type { MemberId } from '../../consensus/member.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 import type { Settings } from './config.ts';
 import { Ring } from './ring.ts';
 

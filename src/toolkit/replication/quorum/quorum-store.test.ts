@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { SeededRandom } from '../../base/random.ts';
-import { membersUpTo, quorumProtocol, type QuorumSetup } from '../../sim/replication/protocols.ts';
+import { SeededRandom } from '../../../base/random.ts';
+import { membersUpTo, quorumProtocol, type QuorumSetup } from '../../../sim/replication/protocols.ts';
 import { bytes, Cluster, damaged, text } from '../cluster.testing.ts';
 import { requestsMax } from '../wire.ts';
 import { quorumPerRegion, quorumPresets } from './config.ts';

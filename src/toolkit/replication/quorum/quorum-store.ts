@@ -5,10 +5,10 @@
  *
  * Inputs in, effects out. After each input, `pass` is due at `nextTickMs`.
  */
-import { assert, assertNever } from '../../base/assert.ts';
-import { counterMax } from '../../base/limits.ts';
-import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
-import type { MemberId } from '../../consensus/member.ts';
+import { assert, assertNever } from '../../../base/assert.ts';
+import { counterMax } from '../../../base/limits.ts';
+import type { ReadonlyVectorClock } from '../../../clocks/vector-clock.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 import { Outbox } from '../outbox.ts';
 import { checkedValue, checkKey } from '../wire.ts';
 import { AntiEntropy } from './anti-entropy.ts';

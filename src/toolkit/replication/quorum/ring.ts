@@ -2,10 +2,10 @@
  * Consistent hashing (Karger et al. 1997; Dynamo, section 4.2). With `hash mod members`, one more
  * member would move nearly every key. On a ring it takes over only the arcs before its tokens.
  */
-import { utf8 } from '../../base/bytes.ts';
-import { lastWhere } from '../../base/search.ts';
-import type { MemberId } from '../../consensus/member.ts';
-import { nobleCrypto } from '../../sync/crypto.ts';
+import { utf8 } from '../../../base/bytes.ts';
+import { lastWhere } from '../../../base/search.ts';
+import type { MemberId } from '../../../consensus/member.ts';
+import { nobleCrypto } from '../../../base/crypto.ts';
 
 /** Hashes for each member. Each gives eight tokens (virtual nodes), which even out the load. */
 const hashesPerMember = 16;

@@ -2,7 +2,7 @@
  * Probabilistically bounded staleness (Bailis et al., VLDB 2012): how soon a partial quorum shows
  * a write, by Monte Carlo sampling of the paper's WARS model. It needs only the message delays.
  */
-import { assert } from '../../base/assert.ts';
+import { assert } from '../../../base/assert.ts';
 import type { Quorum } from './config.ts';
 
 /** One-way delays in ms between the coordinators and one replica, for one write and one read. */

@@ -1,5 +1,5 @@
 /** What a member of a quorum store has on disk. */
-import type { MemberId } from '../../consensus/member.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 import type { Version } from './versions.ts';
 
 /** One write to a quorum member's storage. */

@@ -5,10 +5,10 @@
  * That is sound only if whoever sees the fifth also sees the fourth or a successor. So a coordinator
  * stores what it writes, and siblings always travel together (SPEC.md, QS3).
  */
-import type { ReplicaId } from '../../base/ids.ts';
-import { descends, type Dot, type DottedVersionVector } from '../../clocks/dotted-version-vector.ts';
-import { mergeInto, type ReadonlyVectorClock, type VectorClock } from '../../clocks/vector-clock.ts';
-import type { MemberId } from '../../consensus/member.ts';
+import type { ReplicaId } from '../../../base/ids.ts';
+import { descends, type Dot, type DottedVersionVector } from '../../../clocks/dotted-version-vector.ts';
+import { mergeInto, type ReadonlyVectorClock, type VectorClock } from '../../../clocks/vector-clock.ts';
+import type { MemberId } from '../../../consensus/member.ts';
 import { newest } from './read-repair.ts';
 
 /** One of a key's concurrent values, or a tombstone. */

@@ -1,7 +1,7 @@
 import { onTestFinished, vi } from 'vitest';
 import { pageLanguage } from '../../../../ui/language.ts';
-import { spanWords } from '../../../../ui/span-words.ts';
-import { words as formatWords } from '../../../../ui/format-words.ts';
+import { spanWords } from '../../../../ui/span-strings.ts';
+import { words as formatWords } from '../../../../ui/format-strings.ts';
 
 export const locales = ['en-GB', 'en-US', 'de-DE', 'de-AT', 'de-CH', 'fr-FR', 'fr-CA', 'es-ES', 'es-MX'];
 
